@@ -118,7 +118,7 @@ public sealed class ChurnTests(ITestOutputHelper output) : IAsyncLifetime
     private async Task<Dictionary<string, long>> SettleAsync()
     {
         var (table, end) = (Silo.GetRequiredService<WriteOnceReminderTable>(), TestContext.Current.CancellationToken);
-        await Eventually.IsAsync("all reminders are unregistered", async () => (await table.ReadAsync(end)).State.Grains.IsEmpty);
+        await Eventually.IsAsync("all reminders are unregistered", async () => (await table.ReadRows(0, 0, end)).Reminders.Count == 0);
         await Grains.GetGrain<IManagementGrain>(0).ForceActivationCollection(TimeSpan.Zero);
         for (var before = HeapCensus.Take(Silo); ; )
         {

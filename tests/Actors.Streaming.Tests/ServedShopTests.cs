@@ -33,7 +33,7 @@ public sealed class ServedShopTests
 
         // A new table learns after some seconds which reminders have not ticked.
         var table = shop.Nodes.Services("a1").GetRequiredService<Server.Reminders.WriteOnceReminderTable>();
-        await Eventually.IsAsync("first ticks are noted", async () => (await table.ReadAsync(Token)).Version >= 2);
+        await Eventually.IsAsync("first ticks are noted", () => table.Store.OpenAsync(Token));
         // They fall due before, while and after the guests end.
         await Task.WhenAll(Customers.Select((name, place) => shop.CustomerOf("a1", name).RemindAsync("first", place * Second / 3, Day)));
         await SendAsync("a2", 2);

@@ -14,8 +14,8 @@ public sealed partial class OwnRulesTests
     [Fact]
     public void No_rules_are_added_to_a_format_that_a_release_reads()
     {
-        Assert.Equal(["DirectoryMachine.cs", "KeyValueMachine.cs", "WriteOnceReminderTable.cs"], FilesWith(FirstFormat()));
-        Assert.Equal(["DirectoryMachine.cs", "LockMachine.cs", "WriteOnceReminderTable.cs"], FilesWith(SecondFormat()));
+        Assert.Equal(["DirectoryMachine.cs", "KeyValueMachine.cs", "ReminderMachine.cs"], FilesWith(FirstFormat()));
+        Assert.Equal(["DirectoryMachine.cs", "LockMachine.cs", "ReminderMachine.cs"], FilesWith(SecondFormat()));
     }
 
     private static IEnumerable<string> FilesWith(Regex code) =>

@@ -21,6 +21,9 @@ internal sealed class Sources
     /// <summary>How long a list, a read or a write of stored data may take.</summary>
     public static readonly TimeSpan LongPatience = TimeSpan.FromSeconds(10);
 
+    /// <summary>How long a page waits for a read of millions of rows.</summary>
+    public static readonly TimeSpan ScanTimeout = TimeSpan.FromSeconds(90);
+
     private const string Advice = "This silo may have no quorum: see the cluster page.";
 
     private readonly IHostApplicationLifetime _application;

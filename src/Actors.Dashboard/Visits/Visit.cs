@@ -82,6 +82,10 @@ public sealed class Visit
     internal Task<(T? Answer, string? Problem)> ReadAsync<T>(Func<CancellationToken, Task<T>> read) =>
         Sources.AskAsync(read, Sources.LongPatience, Context.RequestAborted);
 
+    /// <summary>Asks for something that takes a read of many rows.</summary>
+    internal Task<(T? Answer, string? Problem)> ScanAsync<T>(Func<CancellationToken, Task<T>> scan) =>
+        Sources.AskAsync(scan, Sources.ScanTimeout, Context.RequestAborted);
+
     /// <summary>Answers with a page.</summary>
     internal async Task<IResult> ShowAsync<TPage>(int status = StatusCodes.Status200OK, Dictionary<string, object?>? parameters = null)
         where TPage : IComponent

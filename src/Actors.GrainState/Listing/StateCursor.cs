@@ -86,6 +86,7 @@ internal sealed class StateCursor(StateQuery query, string? token)
     /// <summary>What the query's keys in a section begin with; null if it has none there.</summary>
     private string? RangeIn(string section) =>
         section == Hashed ? section
+        : section.StartsWith(KeySpace.Log + GrainLogKinds.Reminders, StringComparison.Ordinal) ? null
         : section[First.Length..].Split('/') is [var storage, var state, _]
         && (_storage ?? storage) == storage
         && (_state ?? state) == state

@@ -32,7 +32,7 @@ internal sealed class PurgeFilter(LogLife any)
         var coverage = new Proposal(ProposalId.New(), new(new[] { Convert.ToByte(canBegin) }, "application/octet-stream"));
         if (!IsComplete(await Coverage.DecideAsync(0, coverage).ConfigureAwait(false)))
             return;
-        foreach (var type in logs.GroupBy(FilterOf, BitOf))
+        foreach (var type in logs.Where(log => ReminderLogNames.Around(log) is null).GroupBy(FilterOf, BitOf))
             await SetAsync(type.Key, [.. type]).ConfigureAwait(false);
     }
 

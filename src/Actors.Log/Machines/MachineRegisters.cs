@@ -1,4 +1,5 @@
 using Actors.Infrastructure;
+using Actors.Protocol.Log;
 using Microsoft.Extensions.Logging;
 
 namespace Actors.Log.Machines;
@@ -9,7 +10,7 @@ internal sealed class MachineRegisters(IRegisters registers, string name, StateM
     public LogSlots Log { get; } = new(registers, name, logger: logger);
 
     public SnapshotStore Snapshots { get; } =
-        new(new LogSlots(registers, $"{name}/snapshots"), new LogSlots(registers, name), options.SnapshotBytesMax);
+        new(new LogSlots(registers, SnapshotsOf(name)), new LogSlots(registers, name), options.SnapshotBytesMax);
 
     public StateComparison Comparison { get; } =
         new(new LogSlots(registers, $"{name}/states"), new LogSlots(registers, $"{name}/early"), options.SnapshotDistance);
@@ -32,6 +33,26 @@ internal sealed class MachineRegisters(IRegisters registers, string name, StateM
         await Log.TrimAsync(below, cancellationToken).ConfigureAwait(false);
         await Comparison.TrimAsync(below, cancellationToken).ConfigureAwait(false);
         await Snapshots.TrimAsync(kept, cancellationToken).ConfigureAwait(false);
+    }
+
+    /// <summary>Trims everything, for a machine that is no longer needed. No process can follow it afterwards.</summary>
+    /// <exception cref="RegisterException">Parts may be left.</exception>
+    public async Task EraseAsync(CancellationToken cancellationToken)
+    {
+        var end = await EraseAsync(Log, cancellationToken).ConfigureAwait(false);
+        await Comparison.TrimAsync(end, cancellationToken).ConfigureAwait(false);
+        await EraseAsync(Log.Of(SnapshotsOf(name)), cancellationToken).ConfigureAwait(false);
+    }
+
+    private static string SnapshotsOf(string name) => $"{name}/snapshots";
+
+    /// <summary>Slots near the end may hold votes, or decisions behind a gap.</summary>
+    private static async Task<long> EraseAsync(LogSlots log, CancellationToken cancellationToken)
+    {
+        var end = await log.FindEndAsync(0, cancellationToken).ConfigureAwait(false) + LogReplica.Reach;
+        return await log.TrimAsync(end, cancellationToken).ConfigureAwait(false) > 0
+            ? end
+            : throw new NoQuorumException($"Log '{log.Name}': no node has answered a trim.", "Retry when more nodes are up.");
     }
 }
 

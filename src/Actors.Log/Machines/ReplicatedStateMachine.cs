@@ -256,6 +256,9 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
         _registers.Log.Machines?.SetStartFailure(_registers, null);
     }
 
+    /// <inheritdoc cref="MachineRegisters.EraseAsync(CancellationToken)"/>
+    internal Task EraseAsync(CancellationToken cancellationToken) => _registers.EraseAsync(cancellationToken);
+
     private async Task<(MachineRun<TState, TResult> Run, AppliedEntry Applied)> AppendAsync(
         EntryId id,
         ReadOnlyMemory<byte> payload,

@@ -33,7 +33,7 @@ internal readonly record struct UsageKey(UsageKind Kind, string Name, string? St
     {
         if (GrainLogNames.NameLogOf(log) is not null)
             return new(UsageKind.States, "(nameless)");
-        if (FamilyOf(log) is { } family)
+        if ((ReminderLogNames.Around(log)?.Table ?? FamilyOf(log)) is { } family)
             return new(UsageKind.Log, family);
         while (Array.Find(Companions, end => log.Length > end.Length && log.EndsWith(end, StringComparison.Ordinal)) is { } companion)
             log = log[..^companion.Length];
@@ -48,7 +48,7 @@ internal readonly record struct UsageKey(UsageKind Kind, string Name, string? St
         var shared =
             GrainLogNames.Parse(log) is { } id ? GrainLogNames.SectionOf(id.Storage, id.State) + GrainLogNames.Escape($"{id.Grain.Type}/")
             : GrainLogNames.NameLogOf(log) is not null ? GrainLogNames.HashedStates
-            : FamilyOf(log) ?? $"{log}/0";
+            : ReminderLogNames.Around(log)?.Rows ?? FamilyOf(log) ?? $"{log}/0";
         var run = (SlotKey.IsFloor(key) ? KeySpace.LogFloor : KeySpace.Log) + shared;
         return key.Value.StartsWith(run, StringComparison.Ordinal) ? run : null;
     }

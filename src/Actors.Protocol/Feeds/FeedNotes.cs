@@ -14,6 +14,7 @@ internal sealed record FeedSelection(string? Storage, string? State, string Pref
     {
         Span<Range> parts = stackalloc Range[5];
         return log.StartsWith(GrainLogKinds.States)
+            && !log.StartsWith(GrainLogKinds.Reminders)
             && log.Split(parts, '/') switch
             {
                 3 => log.StartsWith(GrainLogKinds.States + GrainLogKinds.Hashed),

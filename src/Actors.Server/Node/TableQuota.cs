@@ -4,8 +4,8 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.Server.Node;
 
-/// <summary>The quota of the reminders, and of each machine of a grain directory. The quota is part of their rules, so all silos have the
-/// same; only tests replace it. Its bytes limit the size of the entries in a snapshot.</summary>
+/// <summary>The quota of the reminders before format 16, and of each machine of a grain directory. The quota is part of their rules, so all
+/// silos have the same; only tests replace it. Its bytes limit the size of the entries in a snapshot.</summary>
 internal sealed record TableQuota(MachineQuota Quota)
 {
     private static readonly TableQuota Default = new(new MachineQuota(StateMachineOptions.SnapshotBytesMaxDefault, Keys: 1_000_000));

@@ -6,6 +6,10 @@ internal sealed class FirstTicks
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<(GrainId Grain, string Name), FirstTick> _ticks = [];
+    private long _moment;
+
+    /// <summary>A number above all that were drawn before. It tells whether a read has begun before a registration has ended.</summary>
+    public long NewMoment() => Interlocked.Increment(ref _moment);
 
     /// <summary>Null if the reminder has no first tick to come.</summary>
     public FirstTick? Find(GrainId grain, string name)
@@ -14,24 +18,34 @@ internal sealed class FirstTicks
             return _ticks.GetValueOrDefault((grain, name));
     }
 
-    /// <summary>Adds the tick in place of that of an earlier version. A read of the table may be older than a registration.</summary>
-    /// <returns>The tick of the latest version.</returns>
-    public FirstTick Add(GrainId grain, string name, long version, bool isRecorded)
+    /// <summary>Notes that the table had a row at some moment, unless later news have come.</summary>
+    /// <param name="row">The row.</param>
+    /// <param name="moment">See <see cref="NewMoment"/>.</param>
+    /// <param name="isOwed">Whether to add the row's tick if it is missing.</param>
+    /// <returns>The tick of that row; null if it has none to come.</returns>
+    public FirstTick? OnSeen(ReminderRow row, long moment, bool isOwed)
     {
         lock (_lock)
         {
-            if (_ticks.TryGetValue((grain, name), out var known) && known.Version >= version)
+            var known = _ticks.GetValueOrDefault((row.Grain, row.Name));
+            if (known?.SeenAt > moment)
+                return known.Version == row.Version ? known : null;
+            if (known?.IsOpenIn(row) == true)
+            {
+                known.SeenAt = moment;
                 return known;
+            }
+            _ticks.Remove((row.Grain, row.Name));
             known?.End();
-            return _ticks[(grain, name)] = new(grain, name, version, isRecorded);
+            return isOwed ? _ticks[(row.Grain, row.Name)] = new(row.Grain, row.Name, row.Version, row.IsNew) { SeenAt = moment } : null;
         }
     }
 
-    /// <summary>Ends the tick of a reminder, unless its version is above <paramref name="version"/>.</summary>
+    /// <summary>Ends the tick of one version of a reminder.</summary>
     public void Remove(GrainId grain, string name, long version)
     {
         lock (_lock)
-            if (_ticks.TryGetValue((grain, name), out var tick) && tick.Version <= version && _ticks.Remove((grain, name)))
+            if (_ticks.TryGetValue((grain, name), out var tick) && tick.Version == version && _ticks.Remove((grain, name)))
                 tick.End();
     }
 
@@ -50,7 +64,7 @@ internal sealed class FirstTicks
 /// <param name="grain">The reminder's grain.</param>
 /// <param name="name">The reminder's name.</param>
 /// <param name="version">The reminder's ETag.</param>
-/// <param name="isRecorded">Whether the table marks the reminder as new. The first version of its rules does not.</param>
+/// <param name="isRecorded">Whether the table marks the reminder as new. The first rules of its state machine do not.</param>
 internal sealed class FirstTick(GrainId grain, string name, long version, bool isRecorded)
 {
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -62,6 +76,9 @@ internal sealed class FirstTick(GrainId grain, string name, long version, bool i
     public string Name => name;
 
     public long Version => version;
+
+    /// <summary>The last moment at which the table had this tick to come: see <see cref="FirstTicks.NewMoment"/>.</summary>
+    public long SeenAt { get; set; }
 
     /// <summary>Whether the grain's silo has reported that the handler has begun.</summary>
     public bool HasBegun
@@ -83,6 +100,5 @@ internal sealed class FirstTick(GrainId grain, string name, long version, bool i
     public void End() => _ended.TrySetResult();
 
     /// <summary>Whether the table still has this version of the reminder, and knows of no delivery.</summary>
-    public bool IsOpenIn(ReminderState table) =>
-        table.Find(grain.ToString(), name) is { } stored && stored.Version == version && (stored.IsNew || !(isRecorded || IsDelivered));
+    public bool IsOpenIn(ReminderRow? row) => row?.Version == version && (row.IsNew || !(isRecorded || IsDelivered));
 }

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Server.Reminders;
 
-/// <summary>Sets or removes a reminder, notes its first tick, or removes all.</summary>
+/// <summary>Sets or removes a reminder, notes its first tick, removes all, or freezes the machine.</summary>
 /// <param name="Grain">The text of the grain's id; null to remove the reminders of all grains.</param>
 /// <param name="Hash">The uniform hash of the grain's id.</param>
 /// <param name="Name">The name of the reminder.</param>
@@ -18,6 +18,10 @@ internal sealed record ReminderCommand(string? Grain, uint Hash, string Name, Sc
     /// reminder. It has no new ones, so nothing sends this to it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasTicked { get; init; }
+
+    /// <summary>This command and all later ones change no reminder: see <see cref="ReminderState.IsFrozen"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Freezes { get; init; }
 }
 
 /// <summary>The result of a command.</summary>
@@ -28,4 +32,8 @@ internal readonly record struct ReminderResult(bool Done, long Version)
     /// <summary>Whether the table has no room for another reminder.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool OverQuota { get; init; }
+
+    /// <inheritdoc cref="ReminderState.IsFrozen"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsFrozen { get; init; }
 }

@@ -34,12 +34,22 @@ internal sealed class ReminderOwners(
     /// <summary>Whether any silo has the class. Otherwise a tick can only fail.</summary>
     public bool HasClass(GrainType type) => Of(type).HasClass;
 
+    /// <summary>The silos that have the table.</summary>
+    public IEnumerable<RunningSilo> Silos => silos.Where(HasTable);
+
+    /// <summary>Whether a silo ticks the reminders of a grain.</summary>
+    public bool Ticks(SiloAddress silo, GrainId grain) => silo.Equals(OwnerOf(grain)?.Address) && HasClass(grain.Type);
+
+    /// <summary>The reminders that a silo ticks. Only rows are read by parts of the ring, and no silo of 0.5 runs beside rows.</summary>
+    public ReminderSelection ShareOf(SiloAddress silo) =>
+        new(grain => Ticks(silo, grain), type => Of(GrainType.Create(type)) is (var ring, true) ? ring.PartsOf(silo) : []);
+
     private (SiloRing Ring, bool HasClass) Of(GrainType type) =>
         _types.TryGetValue(type, out var found) ? found : _types[type] = Find(type);
 
     private (SiloRing Ring, bool HasClass) Find(GrainType type)
     {
-        var able = silos.Where(HasTable).ToList();
+        var able = Silos.ToList();
         var best = able.FindAll(silo => silo.CanHost(type));
         return (new(best.Count > 0 ? best : able, options), silos.Any(silo => silo.CanHost(type)));
     }

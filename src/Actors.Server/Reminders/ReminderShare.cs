@@ -1,10 +1,12 @@
 using System.Collections.Concurrent;
 using Actors.Runtime;
+using Actors.Server.Calls;
 using Actors.Server.Declarations;
 using Actors.Server.Sharing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
+using Orleans.Reminders;
 
 namespace Actors.Server.Reminders;
 
@@ -15,7 +17,11 @@ internal sealed class ReminderShare : IDisposable
     /// <summary>Changes of the table are gathered for so long, because Orleans then reads the whole share.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
+    /// <summary>After a read of the share, the next one waits for as long as it took, up to this time.</summary>
+    private static readonly TimeSpan RestMax = TimeSpan.FromSeconds(10);
+
     private readonly IServiceProvider _services;
+    private readonly ReminderNotices _notices;
     private readonly KnownSilos _silos;
     private readonly TimeProvider _time;
     private readonly SiloAddress _own;
@@ -31,10 +37,18 @@ internal sealed class ReminderShare : IDisposable
     private volatile ReminderOwners _owners = new([], "", new HashSet<SiloAddress>(), new());
     private int _isGathering;
 
+    // Orleans discards the result of a read when it begins another one, so a large share would never be scheduled.
+    private int _reads;
+    private (long Ended, TimeSpan Pause) _lastRead;
+
     public ReminderShare(IServiceProvider services, KnownSilos silos, ILocalSiloDetails own, [OwnClock] TimeProvider time)
     {
         (_services, _silos, _own, _time) = (services, silos, own.SiloAddress, time);
         _timer = Detached.Timer(time, LookAtWritten, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        _notices = new(
+            (silo, due) => services.GetRequiredService<SiloService<IReminderNoticeService>>().At(silo).OnChangedAsync(due),
+            time
+        );
         _ready = new(() =>
         {
             silos.Follow(view => Change(view, lacking: null));
@@ -45,6 +59,8 @@ internal sealed class ReminderShare : IDisposable
     /// <summary>Other reminders may be those of this silo now.</summary>
     public event Action? Changed;
 
+    private TimeProvider Calendar => field ??= _services.GetRequiredKeyedService<TimeProvider>(ReminderTimeProviderNames.Reminders);
+
     /// <summary>The owners, once a silo that starts knows the others.</summary>
     public async Task<ReminderOwners> FindOwnersAsync(CancellationToken cancellationToken)
     {
@@ -53,7 +69,43 @@ internal sealed class ReminderShare : IDisposable
     }
 
     /// <summary>Whether this silo ticks the reminders of a grain now.</summary>
-    public bool Ticks(GrainId grain) => _owners is var owners && _own.Equals(owners.OwnerOf(grain)?.Address) && owners.HasClass(grain.Type);
+    public bool Ticks(GrainId grain) => _owners.Ticks(_own, grain);
+
+    /// <summary>Whether no silo with the table comes before this one.</summary>
+    public async Task<bool> IsFirstAsync(CancellationToken cancellationToken) =>
+        (await FindOwnersAsync(cancellationToken)).Silos.FirstOrDefault()?.Address.Equals(_own) != false;
+
+    /// <summary>Runs Orleans' read of the share. If the read fails, Orleans is asked for another one.</summary>
+    public async Task ReadAsync(Func<ReminderSelection, Task> read, CancellationToken cancellationToken)
+    {
+        await FindOwnersAsync(cancellationToken);
+        var (began, isRead) = (_time.GetTimestamp(), false);
+        ReminderSelection share;
+        lock (_lock)
+            (share, _reads) = (_owners.ShareOf(_own), _reads + 1);
+        try
+        {
+            await read(share);
+            isRead = true;
+        }
+        finally
+        {
+            var took = _time.GetElapsedTime(began);
+            lock (_lock)
+                (_reads, _lastRead) = (_reads - 1, (_time.GetTimestamp(), took < RestMax ? took : RestMax));
+            if (!isRead)
+                OnWritten(grain: null);
+        }
+    }
+
+    /// <summary>This silo has set or removed a row.</summary>
+    /// <param name="row">The reminder that it has set, replaced or removed.</param>
+    /// <param name="isScheduled">Whether Orleans' service on this silo has made the change.</param>
+    public void OnChanged(ReminderRow row, bool isScheduled)
+    {
+        if (_owners.OwnerOf(row.Grain)?.Address is { } owner)
+            _notices.OnChanged(owner, row.NextTick(Calendar.GetUtcNow().UtcDateTime), isKnown: isScheduled && owner.Equals(_own));
+    }
 
     /// <summary>A reminder was set or removed, and not by Orleans' service on this silo: by a copy, or at a silo that was its owner a
     /// moment ago. Orleans would notice only after minutes.</summary>
@@ -68,6 +120,7 @@ internal sealed class ReminderShare : IDisposable
     public void Dispose()
     {
         _stopping.Cancel();
+        _notices.Stop();
         _timer.Dispose();
     }
 
@@ -78,6 +131,18 @@ internal sealed class ReminderShare : IDisposable
         while (_written.TryDequeue(out var text))
             isOwn = isOwn || text is null || GrainTypes.ReadingsOf(text).Any(Ticks);
         if (isOwn)
+            Notify(mayRest: true);
+    }
+
+    /// <summary>Has Orleans read the share: now, or after the read that is under way.</summary>
+    private void Notify(bool mayRest)
+    {
+        bool waits;
+        lock (_lock)
+            waits = _reads > 0 || (mayRest && _time.GetElapsedTime(_lastRead.Ended) < _lastRead.Pause);
+        if (waits)
+            OnWritten(grain: null);
+        else
             Changed?.Invoke();
     }
 
@@ -101,8 +166,9 @@ internal sealed class ReminderShare : IDisposable
                 _earlier.Where(static silo => silo.Value).Select(static silo => silo.Key).ToHashSet(),
                 _services.GetRequiredService<IOptions<ConsistentRingOptions>>().Value
             );
+            _notices.OnSilos([.. _owners.Silos.Select(static silo => silo.Address)]);
         }
-        Changed?.Invoke();
+        Notify(mayRest: false);
     }
 
     private async Task AskAsync(SiloAddress silo)

@@ -5,7 +5,7 @@ using Actors.Protocol;
 
 namespace Actors.Server.Reminders;
 
-/// <summary>All reminders of a service.</summary>
+/// <summary>All reminders of a <see cref="ReminderMachine"/>.</summary>
 /// <param name="Version">How many reminders were ever set. A reminder's ETag is the version at which it was set.</param>
 /// <param name="Grains">By the text of the grain's id.</param>
 internal sealed record ReminderState(long Version, ImmutableDictionary<string, GrainReminders> Grains)
@@ -17,6 +17,10 @@ internal sealed record ReminderState(long Version, ImmutableDictionary<string, G
 
     // Null until computed.
     private Counted? _size;
+
+    /// <summary>Whether the machine takes no more changes, because its reminders are converted to rows.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsFrozen { get; init; }
 
     /// <summary>What the reminders count against the quota. Computed from them, so it is not part of a snapshot.</summary>
     [JsonIgnore]
@@ -59,21 +63,20 @@ internal sealed record ReminderState(long Version, ImmutableDictionary<string, G
     /// <summary>A reminder of a grain; null if there is none.</summary>
     public StoredReminder? Find(string grain, string name) => Grains.GetValueOrDefault(grain)?.Reminders.GetValueOrDefault(name);
 
-    /// <summary>The reminders of one grain.</summary>
-    public IEnumerable<(GrainId Grain, string Name, StoredReminder Reminder)> Of(string grain) =>
-        Grains.TryGetValue(grain, out var reminders) ? reminders.Named(grain) : [];
+    /// <summary>The same as a row.</summary>
+    public ReminderRow? Find(GrainId grain, string name) =>
+        $"{grain}" is var text && Grains.GetValueOrDefault(text) is { } all && all.IdOf(text) == grain
+            ? Find(text, name)?.ToRow(grain, name)
+            : null;
 
-    /// <summary>
-    /// The reminders of the grains on a part of the ring: with a hash above <paramref name="begin"/> and up to
-    /// <paramref name="end"/>. If <paramref name="begin"/> is above <paramref name="end"/>, the part wraps around the end of the
-    /// ring. If they are equal, it is the whole ring.
-    /// </summary>
-    public IEnumerable<(GrainId Grain, string Name, StoredReminder Reminder)> Between(uint begin, uint end) =>
-        Grains
-            .Where(grain =>
-                begin < end ? grain.Value.Hash > begin && grain.Value.Hash <= end : grain.Value.Hash > begin || grain.Value.Hash <= end
-            )
-            .SelectMany(grain => grain.Value.Named(grain.Key));
+    public IEnumerable<ReminderRow> Select(ReminderSelection selection) =>
+        from text in selection.Grain is { } only ? [$"{only}"] : Grains.Keys
+        let grain = Grains.GetValueOrDefault(text)
+        where grain is not null
+        let id = grain.IdOf(text)
+        where selection.Has(id)
+        from reminder in grain.Reminders
+        select reminder.Value.ToRow(id, reminder.Key);
 
     private (ReminderState, ReminderResult) Set(ReminderCommand command, StoredReminder reminder)
     {

@@ -27,9 +27,8 @@ public static class RemindersSiloBuilderExtensions
 
     /// <summary>
     /// Keeps the reminders of grains in the registers of the silos themselves, so that they outlive any of them, without a database. Needs
-    /// <c>UseWriteOnce</c> or <c>AddWriteOnce</c> in the same silo. Every silo has the whole table in memory, about 1 KB for each reminder.
-    /// It is made for up to 100,000 reminders, and refuses more than 1,000,000, or 256 MiB of them, with a
-    /// <see cref="Actors.Log.Machines.QuotaExceededException"/>. The first tick of a reminder is never skipped, however late it is.
+    /// <c>UseWriteOnce</c> or <c>AddWriteOnce</c> in the same silo. Each silo reads only its share of them, and keeps only
+    /// those in memory that are due soon. The first tick of a reminder is never skipped, however late it is.
     /// Silos without this call take no share of the reminders, and their grains use those of the others.
     /// <code>
     /// silo.UseWriteOnce(...).UseWriteOnceReminders();
@@ -50,7 +49,10 @@ public static class RemindersSiloBuilderExtensions
         builder.Services.AddSingleton<WriteOnceReminderTable>();
         builder.Services.AddSingleton<IReminderTable>(services => services.GetRequiredService<WriteOnceReminderTable>());
         ReminderFeature.Share(builder.Services);
-        MachineStart.Add(builder.Services, services => services.GetRequiredService<WriteOnceReminderTable>().ReadAsync);
+        MachineStart.Add(builder.Services, services => services.GetRequiredService<WriteOnceReminderTable>().Store.OpenAsync);
+        builder.Services.AddSingleton<ReminderConversion>();
+        builder.Services.AddHostedService(static services => services.GetRequiredService<ReminderConversion>());
+        builder.Services.AddSiloService<IReminderNoticeService, ReminderNoticeService>();
         builder.Services.AddSiloService<IFirstTickService, FirstTickService>();
         builder.Services.AddSingleton<TickProblems>();
         builder.Services.AddSingleton<IProblemSource>(services => services.GetRequiredService<TickProblems>());

@@ -4,7 +4,7 @@ using Actors.Server.Declarations;
 
 namespace Actors.Server.Reminders;
 
-/// <summary>A reminder as it is stored.</summary>
+/// <summary>A reminder as the state machine stores it.</summary>
 /// <param name="Schedule">When it is due.</param>
 /// <param name="Version">The version of the table that set it. Unique to this reminder.</param>
 internal sealed record StoredReminder(Schedule Schedule, long Version)
@@ -12,10 +12,9 @@ internal sealed record StoredReminder(Schedule Schedule, long Version)
     /// <summary>Whether it has not ticked yet.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsNew { get; init; }
-}
 
-/// <summary>When a reminder is due: first at <paramref name="StartAt"/>, then every <paramref name="Period"/>.</summary>
-internal sealed record Schedule(DateTime StartAt, TimeSpan Period);
+    public ReminderRow ToRow(GrainId grain, string name) => new(grain, name, Schedule, Version, IsNew);
+}
 
 /// <summary>The reminders of one grain.</summary>
 /// <param name="Hash">The position of the grain on the ring of silos.</param>
@@ -24,14 +23,8 @@ internal sealed record GrainReminders(uint Hash, ImmutableDictionary<string, Sto
 {
     public static readonly ImmutableDictionary<string, StoredReminder> None = ImmutableDictionary<string, StoredReminder>.Empty;
 
-    public IEnumerable<(GrainId Grain, string Name, StoredReminder Reminder)> Named(string grain)
-    {
-        var id = IdOf(grain);
-        return Reminders.Select(reminder => (id, reminder.Key, reminder.Value));
-    }
-
     /// <summary>The id of the grain. Its text does not tell where a type with a slash ends, but its hash does.</summary>
-    private GrainId IdOf(string grain) =>
+    public GrainId IdOf(string grain) =>
         GrainId.Parse(grain) is var parsed && parsed.GetUniformHashCode() == Hash
             ? parsed
             : GrainTypes.ReadingsOf(grain).FirstOrDefault(id => id.GetUniformHashCode() == Hash, parsed);

@@ -28,8 +28,31 @@ internal sealed class SiloRing
         return _points.Length == 0 ? null : _silos[(found < 0 ? ~found : found) % _points.Length];
     }
 
+    /// <summary>The hashes that belong to a silo.</summary>
+    public IEnumerable<RingPart> PartsOf(SiloAddress silo) =>
+        Enumerable
+            .Range(0, _points.Length)
+            .Where(i => _silos[i].Address.Equals(silo))
+            .SelectMany(i => RingPart.Between(i == 0 ? _points[^1] : _points[i - 1], _points[i]));
+
     private static IEnumerable<uint> PointsOf(SiloAddress silo, ConsistentRingOptions options) =>
         options.UseVirtualBucketsConsistentRing
             ? silo.GetUniformHashCodes(options.NumVirtualBucketsConsistentRing)
             : [unchecked((uint)silo.GetConsistentHashCode())];
+}
+
+/// <summary>The hashes from one to another, both included.</summary>
+internal readonly record struct RingPart(uint First, uint Last)
+{
+    public static RingPart[] Whole { get; } = [new(uint.MinValue, uint.MaxValue)];
+
+    /// <summary>A range as Orleans gives it: the hashes above <paramref name="begin"/> and up to <paramref name="end"/>. It may wrap around
+    /// the end of the ring. If the two are equal, it is the whole ring.</summary>
+    public static RingPart[] Between(uint begin, uint end) =>
+        begin == end ? Whole
+        : begin < end ? [new(begin + 1, end)]
+        : begin == uint.MaxValue ? [new(uint.MinValue, end)]
+        : [new(begin + 1, uint.MaxValue), new(uint.MinValue, end)];
+
+    public bool Has(uint hash) => hash >= First && hash <= Last;
 }

@@ -193,7 +193,9 @@ public sealed class DeploymentTests : IAsyncDisposable
         var refusal = await Assert.ThrowsAnyAsync<Exception>(() => _nodes.StartAsync("n3", Build("n3", (silo, _) => OtherService(silo))));
         Assert.Contains("stored under 'default', the ServiceId of n1, n2.", refusal.Message, StringComparison.Ordinal);
         await _nodes.StartAsync("n3", Build("n3", (silo, _) => silo.UseWriteOnceReminders()));
-        Assert.Equal(["reminders/default"], (await Get<Data.ISiloData>().ListLogsAsync("reminders/", null, 10, End)).Names);
+        await Eventually.IsAsync("the reminders are rows", async () =>
+            (await Get<Data.ISiloData>().ListLogsAsync("reminders/", null, 10, End)).Names is ["reminders/default/progress"]
+        );
 
         using var backup = await LoseAllAsync();
         using var giveUp = new CancellationTokenSource();

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Actors.Infrastructure;
 using Actors.Log.Machines;
 using Actors.Protocol.Activations;
+using Actors.Protocol.Node.Identity;
 using Actors.Server.GrainDirectory;
 using Actors.Server.Node;
 using Actors.Server.Reminders;
@@ -10,7 +11,7 @@ using Orleans.GrainDirectory;
 
 namespace Actors.Server.Tests;
 
-/// <summary>Reminders and grain directories refuse to grow before their snapshots stop.</summary>
+/// <summary>The state machines of reminders and grain directories refuse to grow before their snapshots stop.</summary>
 public sealed class TableQuotaTests
 {
     private const int Keys = 5;
@@ -25,12 +26,10 @@ public sealed class TableQuotaTests
     public async Task Callers_of_grains_are_told_why_the_list_of_problems_names_the_tables_and_there_is_room_after_removals()
     {
         await using var nodes = new NodeSet();
-        await nodes.StartAsync(
-            (silo, name) =>
-                silo.UseWriteOnce(o => nodes.Fill(o, name))
-                    .UseWriteOnceReminders()
-                    .AddWriteOnceGrainDirectory(BusyGrain.Directory)
-                    .Services.AddSingleton(new TableQuota(new MachineQuota(Keys: Keys)))
+        await nodes.StartInFormatAsync(FormatRange.Fourth, silo =>
+            silo.UseWriteOnceReminders()
+                .AddWriteOnceGrainDirectory(BusyGrain.Directory)
+                .Services.AddSingleton(new TableQuota(new MachineQuota(Keys: Keys)))
         );
         var silo = nodes.Services("n1");
         var (grains, table) = (silo.GetRequiredService<IGrainFactory>(), silo.GetRequiredService<IReminderTable>());

@@ -249,7 +249,7 @@ public sealed class FirstTickTests
     private static async Task<WriteOnceReminderTable> RecordingTableAsync(IServiceProvider silo)
     {
         var table = silo.GetRequiredService<WriteOnceReminderTable>();
-        await Eventually.IsAsync("the table records first ticks", async () => (await table.ReadAsync(End)).Version >= 2);
+        await Eventually.IsAsync("the table records first ticks", () => table.Store.OpenAsync(End));
         return table;
     }
 
@@ -265,8 +265,8 @@ public sealed class FirstTickTests
             {
                 // A note that has failed is made again when Orleans reads the table.
                 table.Share!.OnWritten(null);
-                var stored = (await table.ReadAsync(End)).State;
-                return sleepers.All(sleeper => !stored.Find($"sleeper/{sleeper.Key}", "wake")!.IsNew);
+                var stored = sleepers.Select(sleeper => table.Store.FindAsync(GrainId.Create("sleeper", sleeper.Key), "wake", End));
+                return Array.TrueForAll(await Task.WhenAll(stored), row => !row!.IsNew);
             }
         );
         Assert.Equal("", string.Join(", ", Wrong()));

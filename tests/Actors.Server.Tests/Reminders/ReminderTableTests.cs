@@ -1,32 +1,36 @@
 using System.Reflection;
+using Actors.Operations;
+using Actors.Protocol.Node.Identity;
 using Actors.Server.Reminders;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting.Internal;
 using Microsoft.Extensions.Logging.Abstractions;
-using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
-using Orleans.Configuration;
 using Orleans.Serialization.Invocation;
+using static Actors.Server.Tests.MemoryTable;
 
 namespace Actors.Server.Tests;
 
 /// <summary>Reminders in registers behave as Orleans asks of each reminder table. Each table here is that of another silo.</summary>
-public sealed class ReminderTableTests : IAsyncDisposable
+public abstract class ReminderTableTests : IAsyncDisposable
 {
-    private static readonly DateTime Start = new(2026, 12, 18, 12, 0, 0, DateTimeKind.Utc);
-
     private readonly MemoryRegisters _registers = new();
-    private readonly Caller _caller = new();
+    private readonly MemoryTable _silo;
     private readonly WriteOnceReminderTable _one,
         _other;
 
-    public ReminderTableTests() => (_one, _other) = (New(_registers), New(_registers.Connect()));
+    private ReminderTableTests(int format)
+    {
+        _silo = new(_registers, format);
+        (_one, _other) = (_silo.Table, new MemoryTable(_registers.Connect(), format).Table);
+    }
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     public async ValueTask DisposeAsync()
     {
-        await _one.DisposeAsync();
+        GC.SuppressFinalize(this);
+        await _silo.DisposeAsync();
         await _other.DisposeAsync();
     }
 
@@ -122,7 +126,7 @@ public sealed class ReminderTableTests : IAsyncDisposable
         await stopping.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => reading);
         // When a silo stops, Orleans ends its reads like this, and would log an error.
-        _caller.GrainContext = DispatchProxy.Create<IGrainContext, ReminderService>();
+        _silo.IsScheduled = true;
         Assert.Empty((await _one.ReadRows(0, 0, stopping.Token)).Reminders);
     }
 
@@ -131,14 +135,79 @@ public sealed class ReminderTableTests : IAsyncDisposable
     public async Task A_registration_that_took_longer_than_its_due_time_still_ticks_at_once()
     {
         var entry = Entry("late", "0");
-        _caller.GrainContext = DispatchProxy.Create<IGrainContext, ReminderService>();
+        _silo.IsScheduled = true;
         var before = DateTime.UtcNow;
         var eTag = await _one.UpsertRow(entry);
-        _caller.GrainContext = null!;
+        _silo.IsScheduled = false;
         Assert.InRange(entry.StartAt, before, DateTime.UtcNow.AddSeconds(1));
         // All later ticks come when they were meant to.
         Assert.Equal(Start, (await _other.ReadRow(entry.GrainId, entry.ReminderName))!.StartAt);
         Assert.Equal(eTag, $"{_one.FirstTicks.Find(entry.GrainId, entry.ReminderName)?.Version}");
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task Long_and_odd_names_are_kept_and_impossible_ones_are_refused()
+    {
+        ReminderEntry[] entries =
+        [
+            Entry(new('k', 5000), new('ы', 5000), type: new('t', 500)),
+            Entry("a\nb%2F", "\0", type: "box`1[[System.Int32]]"),
+            Entry("/", "same"),
+        ];
+        foreach (var entry in entries)
+            entry.ETag = await _one.UpsertRow(entry);
+
+        Assert.Equivalent(entries, (await _other.ReadRows(0, 0)).Reminders, strict: true);
+        foreach (var entry in entries)
+            Assert.Equivalent(entry, Assert.Single((await _other.ReadRows(entry.GrainId)).Reminders));
+        await Assert.ThrowsAsync<ArgumentException>(() => _one.UpsertRow(Entry("large", new('x', 70_000))));
+        await Assert.ThrowsAsync<ArgumentException>(() => _one.UpsertRow(Entry("broken", "\ud800")));
+        await _one.TestOnlyClearTable();
+        Assert.Empty((await _other.ReadRows(0, 0)).Reminders);
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task Orleans_gets_only_the_reminders_that_are_due_soon()
+    {
+        await Eventually.IsAsync("first ticks are recorded", () => _one.Store.OpenAsync(Token));
+        var (soon, distant) = (Entry("soon"), Entry("distant"));
+        (soon.StartAt, distant.StartAt) = (DateTime.UtcNow.AddMinutes(5), DateTime.UtcNow.AddDays(1));
+        _silo.IsScheduled = true;
+        await _one.UpsertRow(soon);
+        await _one.UpsertRow(distant);
+
+        Assert.Equal(soon.GrainId, Assert.Single((await _one.ReadRows(0, 0)).Reminders).GrainId);
+        Assert.NotNull(_one.FirstTicks.Find(soon.GrainId, "r"));
+        Assert.Null(_one.FirstTicks.Find(distant.GrainId, "r"));
+        Assert.True((await _other.Store.FindAsync(distant.GrainId, "r", Token))!.IsNew);
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_list_has_the_order_of_grains_and_names_in_pages_of_any_size()
+    {
+        string[] types = ["car", "cart", "cart`1[[x]]", "user"];
+        List<ReminderEntry> all =
+        [
+            .. from type in types from key in Enumerable.Range(0, 20) from name in "ab" select Entry($"{key}", $"{name}", type),
+        ];
+        await Task.WhenAll(all.Select(_one.UpsertRow));
+        using var list = new ReminderList(TimeProvider.System);
+        foreach (var (prefix, limit) in new[] { ("", 7), ("cart", 80), ("cart/1", 1), ("none", 5) })
+        {
+            var wanted = all.Where(entry => $"{entry.GrainId}".StartsWith(prefix, StringComparison.Ordinal)).ToList();
+            var listed = new List<string>();
+            for (ReminderPage? page = null; page is not { Next: null }; )
+            {
+                page = await list.ReadAsync(_one.Store, prefix, page?.Next, limit, Token);
+                listed.AddRange(page.Reminders.Select(each => $"{each.Grain}\0{each.Name}"));
+                Assert.Equal(wanted.Count, page.Total);
+            }
+            Assert.Equal(wanted.Select(entry => $"{entry.GrainId}\0{entry.ReminderName}").Order(StringComparer.Ordinal), listed);
+        }
+        Assert.Equal(
+            new Dictionary<string, int> { ["car"] = 40 },
+            await ReminderList.CountClasslessAsync(_one.Store, ["cart", "cart`1", "user"], Token)
+        );
     }
 
     [Theory(Timeout = Hang.AfterMs)]
@@ -189,33 +258,13 @@ public sealed class ReminderTableTests : IAsyncDisposable
         Assert.Equal(ReminderState.Empty.Apply(set).State.Find("grain", "0"), after.Find("grain", "0"));
     }
 
-    private WriteOnceReminderTable New(IRegisters registers) =>
-        new(
-            new ServiceCollection().AddSingleton(registers).AddSingleton<IGrainContextAccessor>(_caller).BuildServiceProvider(),
-            Options.Create(new ClusterOptions()),
-            TimeProvider.System,
-            NullLoggerFactory.Instance
-        );
+    public sealed class InTheMachine() : ReminderTableTests(FormatRange.Fourth);
 
-    private static ReminderEntry Entry(string grain, string name) =>
-        new()
-        {
-            GrainId = GrainId.Create("test", grain),
-            ReminderName = name,
-            StartAt = Start,
-            Period = TimeSpan.FromMinutes(1),
-        };
+    public sealed class DuringTheConversion() : ReminderTableTests(FormatRange.Fifth);
 
-    private sealed class Caller : IGrainContextAccessor
+    public sealed class InRows() : ReminderTableTests(FormatRange.Fifth), IAsyncLifetime
     {
-        public IGrainContext GrainContext { get; set; } = null!;
-    }
-
-    /// <summary>Orleans' reminder service, as far as a table sees it.</summary>
-    public class ReminderService : DispatchProxy
-    {
-        protected override object? Invoke(MethodInfo? targetMethod, object?[]? args) =>
-            DispatchProxy.Create<IReminderService, ReminderService>();
+        public ValueTask InitializeAsync() => new(_silo.ConvertAsync());
     }
 
     /// <summary>The call of a grain whose silo has died. The third attempt finds another silo.</summary>

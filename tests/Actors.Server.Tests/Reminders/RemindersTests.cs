@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Actors.Server.Reminders;
+using Actors.Server.Sharing;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Configuration;
 
@@ -20,11 +21,11 @@ public sealed class RemindersTests
         var often = await SetAsync(nodes, "n1", TimeSpan.Zero, TimeSpan.FromSeconds(1), count: 1);
         await RingAsync("its registration", often, times: 2);
 
-        await Eventually.IsAsync("the silos know which reminders are new", async () => (await ReadAsync(nodes)).Version >= 2);
+        await Eventually.IsAsync("the silos know which reminders are new", () => TableOf(nodes).Store.OpenAsync(End));
         // The registration alone takes longer than the due time.
         var ticked = await SetAsync(nodes, "n1", TimeSpan.Zero, Hour, count: 20);
         await RingAsync("their registration", ticked);
-        await Eventually.IsAsync("their first ticks are noted", async () => !(await ReadAsync(nodes)).State.Grains.Values.Any(IsNew));
+        await Eventually.IsAsync("their first ticks are noted", async () => await NewAsync(TableOf(nodes)) is []);
 
         // Some of them are those of n1, which dies before they are due.
         var due = await SetAsync(nodes, "n2", TimeSpan.FromSeconds(2), Hour, count: 20);
@@ -54,19 +55,17 @@ public sealed class RemindersTests
         );
         var services = nodes.Services("n1");
         var table = services.GetRequiredService<WriteOnceReminderTable>();
-        await Eventually.IsAsync("the table records first ticks", async () => (await table.ReadAsync(End)).Version >= 2);
+        await Eventually.IsAsync("the table records first ticks", () => table.Store.OpenAsync(End));
 
         foreach (var alarm in (string[])[slow, lost])
             await services.GetRequiredService<IGrainFactory>().GetGrain<IAlarmGrain>(alarm).SetAsync(TimeSpan.Zero, Hour);
         await timedOut.Task;
-        await Eventually.IsAsync("the slow tick is recorded", async () =>
-            !IsNew((await table.ReadAsync(End)).State.Grains[$"alarm/{slow}"])
-        );
+        await Eventually.IsAsync("the slow tick is recorded", async () => !(await NewAsync(table)).Contains(slow));
         await Eventually.IsAsync("the lost tick is recorded", async () =>
         {
             // Has Orleans read the table now, instead of within five minutes.
             table.Share!.OnWritten(null);
-            return !(await table.ReadAsync(End)).State.Grains.Values.Any(IsNew);
+            return await NewAsync(table) is [];
         });
 
         Assert.Equal((true, 1), (AlarmGrain.Rung(lost) > 0, sent.Count(alarm => alarm == slow)));
@@ -96,7 +95,13 @@ public sealed class RemindersTests
         }
     }
 
-    private static bool IsNew(GrainReminders grain) => grain.Reminders.Values.Any(reminder => reminder.IsNew);
+    /// <summary>The alarms whose first ticks are not noted.</summary>
+    private static async Task<List<string>> NewAsync(WriteOnceReminderTable table)
+    {
+        var rows = new List<ReminderRow>();
+        await table.Store.ReadAsync(ReminderSelection.Of(RingPart.Whole), rows.Add, End);
+        return [.. from row in rows where row.IsNew select $"{row.Grain.Key}"];
+    }
 
     private static async Task<IReadOnlyList<string>> SetAsync(NodeSet nodes, string node, TimeSpan dueTime, TimeSpan period, int count)
     {
@@ -114,8 +119,7 @@ public sealed class RemindersTests
         );
     }
 
-    private static Task<Log.Machines.StateAt<ReminderState>> ReadAsync(NodeSet nodes) =>
-        nodes.Services("n2").GetRequiredService<WriteOnceReminderTable>().ReadAsync(End);
+    private static WriteOnceReminderTable TableOf(NodeSet nodes) => nodes.Services("n2").GetRequiredService<WriteOnceReminderTable>();
 
     private static Task StartAsync(NodeSet nodes) =>
         nodes.StartAsync(

@@ -58,7 +58,7 @@ public sealed class UnequalSilosTests
             cluster.StartAsync("n3")
         );
         var (table, token) = (cluster.Services("n1").GetRequiredService<WriteOnceReminderTable>(), TestContext.Current.CancellationToken);
-        await Eventually.IsAsync("the silos know which reminders are new", async () => (await table.ReadAsync(token)).Version >= 2);
+        await Eventually.IsAsync("the silos know which reminders are new", () => table.Store.OpenAsync(token));
         var waiting = await SetAsync(cluster, "n3", 3 * Second, Hour);
         var overdue = DateTime.UtcNow + (4 * Second);
         await cluster.StopAsync("n3");

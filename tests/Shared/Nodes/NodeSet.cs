@@ -51,10 +51,16 @@ internal sealed class NodeSet : SiloHosts
     }
 
     /// <summary>Starts all nodes, of which the last one reads only an earlier format until <see cref="UpgradeAsync"/>.</summary>
-    public Task StartInFormatAsync(int format) =>
+    public Task StartInFormatAsync(int format, Action<ISiloBuilder>? configure = null) =>
         StartAsync(node =>
         {
-            var host = Build(builder => builder.UseOrleans(silo => silo.UseWriteOnce(options => Fill(options, node))));
+            var host = Build(builder =>
+                builder.UseOrleans(silo =>
+                {
+                    silo.UseWriteOnce(options => Fill(options, node));
+                    configure?.Invoke(silo);
+                })
+            );
             if (node == Nodes.Keys.Last())
                 host.Services.GetRequiredService<MembershipHost>().Formats = new(FormatRange.First, format);
             return host;

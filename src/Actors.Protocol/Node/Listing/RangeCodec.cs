@@ -35,8 +35,8 @@ internal static class RangeCodec
         List<string>? logs = null;
         while (kind is RangeKind.NamedHeads && !input.AtEnd)
             (logs ??= []).Add(PaxosCodec.ReadKey(ref input).Value);
-        RegisterKey? last = kind is RangeKind.Rows && !input.AtEnd ? PaxosCodec.ReadKey(ref input) : null;
-        var isOfLogs = IsOfLogs(prefix) && IsOfLogs(after?.Value ?? prefix);
+        RegisterKey? last = kind is RangeKind.Rows or RangeKind.Heads && !input.AtEnd ? PaxosCodec.ReadKey(ref input) : null;
+        var isOfLogs = IsOfLogs(prefix) && IsOfLogs(after?.Value ?? prefix) && IsOfLogs(last?.Value ?? prefix);
         return input.AtEnd && Enum.IsDefined(kind) && rows is > 0 and <= int.MaxValue && (kind is not RangeKind.Heads || isOfLogs)
             ? new(kind, prefix, after, (int)rows) { Logs = logs?.ToArray() ?? [], Last = last }
             : throw new InvalidDataException("The message is not a valid request for a page of a list.");

@@ -16,8 +16,9 @@ internal sealed record RangeRequest(RangeKind Kind, string Prefix, RegisterKey? 
     /// <summary>For <see cref="RangeKind.NamedHeads"/>: the logs, in the order of their slots.</summary>
     public IReadOnlyList<string> Logs { get; init; } = [];
 
-    /// <summary>For <see cref="RangeKind.Rows"/>: the key with which the range ends; null for the end of the prefix. From
-    /// <see cref="FormatRange.Fourth"/> on.</summary>
+    /// <summary>The key with which the range ends; null for the end of the prefix. For <see cref="RangeKind.Rows"/> from
+    /// <see cref="FormatRange.Fourth"/> on. For <see cref="RangeKind.Heads"/> from <see cref="FormatRange.Fifth"/> on: there it lies
+    /// between two logs, and is the <see cref="StorePage.Upto"/> of the last page.</summary>
     public RegisterKey? Last { get; init; }
 
     /// <summary>About how many times more disk space the range takes than its part before a key; null if the store cannot tell.</summary>

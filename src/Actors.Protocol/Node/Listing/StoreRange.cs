@@ -93,7 +93,7 @@ internal sealed class StoreRange(IRegisterStore store, RangeRequest request)
     {
         var (slots, floors) = (new List<Row>(), new List<Row>());
         // In this order. A log that is written on other nodes and trimmed here has no slot by now, but then it has a floor.
-        var upto = AddSlots(slots);
+        var upto = AddSlots(slots) ?? request.Last;
         upto = AddFloors(floors, upto);
         if (floors.Count == 0)
             return new StorePage(slots, upto);
@@ -142,8 +142,10 @@ internal sealed class StoreRange(IRegisterStore store, RangeRequest request)
     private RegisterKey? AddSlots(List<Row> heads)
     {
         RegisterKey? last = null;
-        foreach (var row in Scan(request.Prefix, request.After))
+        foreach (var row in Scan(request.Prefix, request.After, request.Last?.Value))
         {
+            if (request.Last?.CompareTo(row.Key) < 0)
+                break;
             if (!SlotKey.TrySplit(row.Key, out _, out _))
                 continue;
             var isFull = heads.Count >= request.RowsMax || Scanned > BytesMax;

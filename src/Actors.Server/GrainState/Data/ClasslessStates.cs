@@ -61,7 +61,7 @@ internal sealed class ClasslessStates(SiloRegisters silo, StateListing states, [
                 after = page.Upto;
                 continue;
             }
-            var run = GrainLogNames.NameLogOf(slot.Log) is null ? null : GrainLogNames.HashedStates;
+            var run = GrainLogNames.NameLogOf(slot.Log) is null ? ReminderLogNames.Around(slot.Log)?.Rows : GrainLogNames.HashedStates;
             if (GrainLogNames.Parse(slot.Log) is { } id && id.Grain.ToString() is var grain)
             {
                 yield return grain;

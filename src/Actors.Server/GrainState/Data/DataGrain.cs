@@ -41,12 +41,16 @@ internal sealed class DataGrain : Grain, IDataGrain
     /// it.</summary>
     public async Task<bool> RemoveReminderAsync(GrainId grain, string name)
     {
-        if (ServiceProvider.GetService<WriteOnceReminderTable>() is { } table)
-            await table.SettleAsync(grain, name, CancellationToken.None);
         var reminders = ServiceProvider.GetRequiredService<IReminderRegistry>();
-        if (await reminders.GetReminder(grain, name) is not { } reminder)
-            return false;
-        await reminders.UnregisterReminder(grain, reminder);
-        return true;
+        foreach (var id in GrainTypes.ReadingsOf($"{grain}"))
+        {
+            if (ServiceProvider.GetService<WriteOnceReminderTable>() is { } table)
+                await table.Store.SettleAsync(id, name, CancellationToken.None);
+            if (await reminders.GetReminder(id, name) is not { } reminder)
+                continue;
+            await reminders.UnregisterReminder(id, reminder);
+            return true;
+        }
+        return false;
     }
 }

@@ -62,7 +62,7 @@ internal sealed class DataService(GrainId id, Silo silo, ILoggerFactory loggers,
 
     private readonly LocalActivations _activations = new(services);
 
-    private WriteOnceReminderTable Reminders => services.GetRequiredService<WriteOnceReminderTable>();
+    private ReminderStore Reminders => services.GetRequiredService<WriteOnceReminderTable>().Store;
 
     private TimeProvider Time => services.OwnClock();
 
@@ -81,20 +81,13 @@ internal sealed class DataService(GrainId id, Silo silo, ILoggerFactory loggers,
 
     public async Task<byte[]> ListRemindersAsync(string prefix, string? after, int limit) =>
         JsonSerializer.SerializeToUtf8Bytes(
-            await ReminderList.ReadAsync(Reminders, prefix, after, limit, Time, CancellationToken.None),
+            await services.GetRequiredService<ReminderList>().ReadAsync(Reminders, prefix, after, limit, CancellationToken.None),
             OperatorJson.Default.ReminderPage
         );
 
     /// <summary>On another thread: a large table would delay the other calls.</summary>
     public Task<Dictionary<string, int>> CountClasslessRemindersAsync(HashSet<string> classes) =>
-        Task.Run(async () =>
-        {
-            var counts = new Dictionary<string, int>();
-            foreach (var (grain, reminders) in (await Reminders.ReadAsync(CancellationToken.None)).State.Grains)
-                if (GrainTypes.MissingClassOf(grain, classes) is { } type)
-                    counts[type] = counts.GetValueOrDefault(type) + reminders.Reminders.Count;
-            return counts;
-        });
+        Task.Run(() => ReminderList.CountClasslessAsync(Reminders, classes, CancellationToken.None));
 
     /// <summary>Orleans' registry also starts and stops the timers, which a change of the table would leave for minutes.</summary>
     public async Task<bool> MoveReminderAsync(
@@ -107,13 +100,18 @@ internal sealed class DataService(GrainId id, Silo silo, ILoggerFactory loggers,
     )
     {
         var (registry, classes) = (services.GetRequiredService<IReminderRegistry>(), services.GetRequiredService<StateClasses>());
-        var (from, to) = (GrainId.Parse(grain), classes.Identify(GrainId.Parse(target)));
-        if (await registry.GetReminder(from, name) is not { } old)
-            return false;
-        if (overwrites || await registry.GetReminder(to, name) is null)
-            await registry.RegisterOrUpdateReminder(to, name, next - Time.GetUtcNow() is { Ticks: > 0 } due ? due : TimeSpan.Zero, period);
-        await registry.UnregisterReminder(from, old);
-        return true;
+        var to = classes.Identify(GrainId.Parse(target));
+        foreach (var from in GrainTypes.ReadingsOf(grain))
+        {
+            if (await registry.GetReminder(from, name) is not { } old)
+                continue;
+            var due = next - Time.GetUtcNow();
+            if (overwrites || await registry.GetReminder(to, name) is null)
+                await registry.RegisterOrUpdateReminder(to, name, due > TimeSpan.Zero ? due : TimeSpan.Zero, period);
+            await registry.UnregisterReminder(from, old);
+            return true;
+        }
+        return false;
     }
 }
 

@@ -3,6 +3,7 @@ using Actors.Infrastructure;
 using Actors.Operations;
 using Actors.Server.Calls;
 using Actors.Server.Node;
+using Actors.Server.Reminders;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
@@ -32,6 +33,7 @@ internal sealed class StoredData(
         services.AddSingleton<ActiveGrains>();
         services.AddSingleton<StateEditor>();
         services.AddSingleton<StateChanges>();
+        services.AddSingleton<ReminderList>();
         services.AddSingleton<StoredReminders>();
         services.AddSingleton<TypeRenamer>();
         services.AddSingleton<ClasslessStates>();

@@ -7,25 +7,22 @@ using Actors.Server.Declarations;
 using Actors.Server.Features;
 using Actors.Server.Reminders;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Options;
-using Orleans.Configuration;
 
 namespace Actors.Server.Data;
 
-/// <summary>Shows and changes the reminders in the registers, through a <i>keeper</i>: a silo that has their table. While none runs,
-/// this silo opens the table for a time.</summary>
+/// <summary>Shows and changes the reminders in the registers. Any silo can read rows. A change, or a read of their state machine, goes
+/// through a <i>keeper</i>: a silo that has their table. While none runs, this silo opens the table for a time.</summary>
 internal sealed class StoredReminders(
     IServiceProvider services,
     FeatureSilos silos,
     DataServices others,
     IGrainFactory grains,
-    [OwnClock] TimeProvider time,
-    ILoggerFactory loggers
+    ReminderList list,
+    [OwnClock] TimeProvider time
 ) : IDisposable
 {
-    private readonly Watched<WriteOnceReminderTable> _tables = new(
-        serviceId => new(services, Options.Create(new ClusterOptions { ServiceId = serviceId }), time, loggers) { IsOnlyShown = true },
+    private readonly Watched<ReminderStore> _tables = new(
+        serviceId => new(services, serviceId, isOnlyShown: true, static () => null),
         time
     );
 
@@ -40,22 +37,18 @@ internal sealed class StoredReminders(
         Paging.Require(limit);
         var pages = new List<ReminderPage>();
         foreach (var serviceId in await silos.ServiceIdsAsync(FeatureKinds.Reminders, token))
-            pages.Add(
-                await FindKeeperAsync(serviceId, token) is { } keeper
-                    ? await ListAsync(keeper, prefix, after, limit, token)
-                    : await ReminderList.ReadAsync(_tables.Look(serviceId), prefix, after, limit, time, token)
-            );
+            pages.Add(await ListAsync(serviceId, prefix, after, limit, token));
         return pages.Count == 0 ? null : ReminderList.Join(pages, limit);
     }
 
-    /// <summary>The same from one keeper.</summary>
-    public async Task<ReminderPage> ListAsync(RunningSilo keeper, string prefix, string? after, int limit, CancellationToken token) =>
-        silos.IsOwn(keeper)
-            ? await ReminderList.ReadAsync(services.GetRequiredService<WriteOnceReminderTable>(), prefix, after, limit, time, token)
-            : JsonSerializer.Deserialize(
+    /// <summary>The same from one table.</summary>
+    public async Task<ReminderPage> ListAsync(string serviceId, string prefix, string? after, int limit, CancellationToken token) =>
+        await FindReaderAsync(serviceId, token) is { } keeper
+            ? JsonSerializer.Deserialize(
                 await keeper.AskAsync(() => others.Of(keeper)!.ListRemindersAsync(prefix, after, limit), token),
                 OperatorJson.Default.ReminderPage
-            )!;
+            )!
+            : await list.ReadAsync(TableOf(serviceId), prefix, after, limit, token);
 
     /// <inheritdoc cref="ILiveData.RemoveReminderAsync"/>
     public async Task<bool> RemoveAsync(string grain, string name, CancellationToken cancellationToken)
@@ -82,11 +75,25 @@ internal sealed class StoredReminders(
 
     /// <inheritdoc cref="IDataService.CountClasslessRemindersAsync"/>
     public async Task<Dictionary<string, int>> CountClasslessAsync(HashSet<string> classes, CancellationToken cancellationToken) =>
-        await FindKeeperAsync(serviceId: null, cancellationToken) is { } keeper
+        (await FindKeeperAsync(serviceId: null, cancellationToken))?.Declaration!.ServiceId is not { } serviceId ? []
+        : await FindReaderAsync(serviceId, cancellationToken) is { } keeper
             ? await keeper.AskAsync(() => others.Of(keeper)!.CountClasslessRemindersAsync(classes), cancellationToken)
-            : [];
+        : await ReminderList.CountClasslessAsync(TableOf(serviceId), classes, cancellationToken);
 
     public void Dispose() => _tables.CloseAfter(TimeSpan.Zero);
+
+    private ReminderStore TableOf(string serviceId) =>
+        silos.Own.ServiceId == serviceId && silos.Own.Find(FeatureKinds.Reminders)?.IsOurs() == true
+            ? services.GetRequiredService<WriteOnceReminderTable>().Store
+            : _tables.Look(serviceId);
+
+    /// <summary>Another silo that has the state machine in memory; null if this silo reads by itself.</summary>
+    private async Task<RunningSilo?> FindReaderAsync(string serviceId, CancellationToken cancellationToken) =>
+        !await TableOf(serviceId).IsCopiedAsync(cancellationToken)
+        && await FindKeeperAsync(serviceId, cancellationToken) is { } keeper
+        && !silos.IsOwn(keeper)
+            ? keeper
+            : null;
 
     private async Task<bool> RemoveAsync(string serviceId, GrainId grain, string name, CancellationToken cancellationToken)
     {
@@ -96,10 +103,13 @@ internal sealed class StoredReminders(
                 cancellationToken
             );
         var table = _tables.Look(serviceId);
-        await table.SettleAsync(grain, name, cancellationToken);
-        while (await table.ReadRow(grain, name, cancellationToken) is { } row)
-            if (await table.RemoveRow(grain, name, row.ETag!, cancellationToken))
-                return true;
+        foreach (var id in GrainTypes.ReadingsOf($"{grain}"))
+        {
+            await table.SettleAsync(id, name, cancellationToken);
+            while (await table.FindAsync(id, name, cancellationToken) is { } row)
+                if (await table.RemoveAsync(id, name, row.Version, isScheduled: false, cancellationToken))
+                    return true;
+        }
         return false;
     }
 }

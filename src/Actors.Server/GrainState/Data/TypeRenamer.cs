@@ -183,7 +183,7 @@ internal sealed class TypeRenamer(
                     $"'{rename.From}' has reminders, and no silo with reminders runs. Start one, and repeat the command."
                 )
                 : new(null);
-        var page = await reminders.ListAsync(keeper, prefix, after, isDryRun ? 1 : StepMax, CancellationToken.None);
+        var page = await reminders.ListAsync(keeper.Declaration!.ServiceId, prefix, after, isDryRun ? 1 : StepMax, CancellationToken.None);
         if (isDryRun)
             return new(null, Reminders: page.Total);
         await ForEachAsync(page.Reminders, async reminder =>

@@ -29,6 +29,20 @@ internal sealed class PurgeConsent(RegisterHost host, LiveNodes members, SiloCen
                 + $"If the class is gone, add an empty one: [GrainType(\"{type}\")] class Gone : Grain, IGrain;"
         );
 
+    public static PurgeWaitsException WaitForConversion(ReminderLogNames table) =>
+        new(
+            $"the conversion of '{table.Table}' to rows",
+            "Let a silo with UseWriteOnceReminders run until it has logged the conversion's end."
+        );
+
+    /// <summary>Whether the rows of removed reminders may be purged.</summary>
+    /// <exception cref="PurgeWaitsException">A silo allows no purges, or has not said so.</exception>
+    public async Task<bool> AllowsAsync(GrainLogs logs, ReminderLogNames table, CancellationToken cancellationToken)
+    {
+        await AskRunningAsync(await census.TakeAsync(cancellationToken)).WaitAsync(cancellationToken);
+        return await logs.Of(table.Stages).ReadAsync(ReminderStages.Erased).WaitAsync(cancellationToken) is not null;
+    }
+
     /// <returns>The logs that may be purged, and the grain types for which no silo has ever answered.</returns>
     /// <exception cref="PurgeWaitsException">A silo allows no purges, or has not said so.</exception>
     public async Task<(List<string> Allowed, List<string> Classless)> AskAsync(

@@ -70,9 +70,15 @@ internal sealed class Purger(
         {
             // First, because a silo that has just died would keep the next question waiting.
             await Purges.RequireNodesAsync(cancellationToken);
-            var (allowed, classless) = await consent.AskAsync(Logs, names, cancellationToken);
+            var tables = names.ToLookup(ReminderLogNames.Around);
+            var (allowed, classless) = await consent.AskAsync(Logs, [.. tables[null]], cancellationToken);
             foreach (var type in classless)
                 waits[type] = PurgeConsent.WaitForClass(type);
+            foreach (var table in tables.Select(rows => rows.Key).OfType<ReminderLogNames>())
+                if (await consent.AllowsAsync(Logs, table, cancellationToken))
+                    allowed.AddRange(tables[table]);
+                else
+                    waits[table.Table] = PurgeConsent.WaitForConversion(table);
             if (waits.Count > 0)
                 hindrance = string.Join(' ', waits.Values.Select(wait => wait.Message));
             // Only with consent: a tombstone would hide a state that has yet to move in from another storage.

@@ -1,0 +1,165 @@
+using Actors.GrainState.Versions;
+using Actors.Infrastructure;
+using Actors.Protocol.Log;
+using Actors.Protocol.Node.Admitting;
+using Actors.Protocol.Register;
+using Orleans.Storage;
+
+namespace Actors.Server.Reminders;
+
+/// <summary>Keeps each reminder as a grain's state is kept: in a log of its own, whose last version counts. So no two reminders compete for
+/// a slot, and a removed one is trimmed and purged.</summary>
+/// <remarks>All calls throw <see cref="RegisterException"/> if there is no answer.</remarks>
+internal sealed class ReminderRows(GrainLogs logs, ReminderLogNames names, AdmissionLane lane, TimeSpan timeout)
+{
+    /// <summary>For each log with changes under way, the end of the last one.</summary>
+    private readonly Dictionary<string, Task> _changing = [];
+
+    /// <summary>The reminder in a version; null if it has none.</summary>
+    /// <exception cref="InvalidDataException">It has something else.</exception>
+    public static ReminderRow? RowIn(Proposal? version) =>
+        StateRecord.IsState(version) ? ReminderRow.Decode(version.Value.Bytes.Span) : null;
+
+    public Task<ReminderRow?> FindAsync(GrainId grain, string name, CancellationToken cancellationToken)
+    {
+        var log = logs.StateOf(names.Of(grain, name));
+        return AdmitAsync(log, 0, async () => RowIn((await log.FindAsync(0).ConfigureAwait(false)).Record), cancellationToken);
+    }
+
+    /// <summary>Sets a reminder, and returns the one that it has replaced.</summary>
+    /// <exception cref="ArgumentException">The reminder is too large, or its name has an unpaired surrogate.</exception>
+    public Task<ReminderRow?> SetAsync(ReminderRow row, CancellationToken cancellationToken)
+    {
+        if (WellFormed.Problem("The name of a reminder", row.Name) is { } problem)
+            throw new ArgumentException(problem, nameof(row));
+        var bytes = row.Encode();
+        if (bytes.Length > SlotBatch.BytesMax)
+            throw new ArgumentException(
+                $"A reminder has at most {SlotBatch.BytesMax} bytes, with its name and its grain's id; this one has {bytes.Length}.",
+                nameof(row)
+            );
+        return ChangeAsync(row.Grain, row.Name, bytes.Length, cancellationToken, async (log, latest) =>
+        {
+            await log.WriteAsync(log.PositionAt(latest, latest.ETag), bytes).ConfigureAwait(false);
+            return RowIn(latest.Record);
+        });
+    }
+
+    /// <summary>Removes a reminder if it has a version, and returns it. If there is none, no registration that has failed can still
+    /// win.</summary>
+    public Task<ReminderRow?> RemoveAsync(GrainId grain, string name, long? version, CancellationToken cancellationToken) =>
+        ChangeAsync(grain, name, 0, cancellationToken, async (log, latest) =>
+        {
+            while (!StateRecord.IsState(latest.Record) && !await log.TrySealAsync(latest).ConfigureAwait(false))
+                latest = await log.FindAsync(0).ConfigureAwait(false);
+            if (RowIn(latest.Record) is not { } row || row.Version != version)
+                return null;
+            await log.ClearAsync(log.PositionAt(latest, latest.ETag)).ConfigureAwait(false);
+            return row;
+        });
+
+    /// <summary>Notes the first tick of a reminder if it has a version.</summary>
+    public Task NoteTickAsync(GrainId grain, string name, long version) =>
+        ChangeAsync(grain, name, 0, CancellationToken.None, async (log, latest) =>
+        {
+            if (RowIn(latest.Record) is { IsNew: true } row && row.Version == version)
+                await log.WriteAsync(log.PositionAt(latest, latest.ETag), (row with { IsNew = false }).Encode()).ConfigureAwait(false);
+            return null;
+        });
+
+    /// <summary>Proposes each reminder for the first slot of its log, which changes no log that has begun.</summary>
+    /// <param name="rows">Reminders of the frozen state machine.</param>
+    /// <returns>False if all reminders of the machine have been copied before.</returns>
+    public async Task<bool> TryCopyAsync(IReadOnlyList<ReminderRow> rows)
+    {
+        while (rows is [var first, ..])
+        {
+            // In this order. A row is purged only after the copy has ended, and so in a later generation, which refuses these proposals.
+            // Otherwise a slow copier would bring back a removed reminder.
+            var read = (await logs.StateOf(names.Of(first.Grain, first.Name)).FindAsync(0).ConfigureAwait(false)).Life;
+            if (await HasReachedAsync(ReminderStages.Copied).ConfigureAwait(false))
+                return false;
+            var outcomes = await Task.WhenAll(rows.Select(row => ProposeAsync(row, read))).ConfigureAwait(false);
+            rows = [.. rows.Where((_, i) => outcomes[i].IsRefused)];
+        }
+        return true;
+
+        Task<Outcome> ProposeAsync(ReminderRow row, LogLife read)
+        {
+            var life = read.Of(names.Of(row.Grain, row.Name), read.Generation);
+            return life.ProposeAsync(life.KeyAt(0), new(ProposalId.New(), StateRecord.Whole(row.Encode())!));
+        }
+    }
+
+    /// <param name="stage">One of <see cref="ReminderStages"/>.</param>
+    public async Task<bool> HasReachedAsync(long stage) => await logs.Of(names.Stages).ReadAsync(stage).ConfigureAwait(false) is not null;
+
+    /// <inheritdoc cref="HasReachedAsync" path="/param"/>
+    public Task ReachAsync(long stage) =>
+        logs.Of(names.Stages).DecideAsync(stage, new(ProposalId.New(), new(ReadOnlyMemory<byte>.Empty, "application/octet-stream")));
+
+    /// <summary>The changes of one reminder take turns, so they keep their order, and none trims a version for which another one
+    /// waits.</summary>
+    /// <param name="grain">The reminder's grain.</param>
+    /// <param name="name">The reminder's name.</param>
+    /// <param name="bytes">The size of what the change writes.</param>
+    /// <param name="cancellationToken">Ends the wait.</param>
+    /// <param name="change">Gets the latest version. It is called again if another silo has written first.</param>
+    private async Task<ReminderRow?> ChangeAsync(
+        GrainId grain,
+        string name,
+        int bytes,
+        CancellationToken cancellationToken,
+        Func<StateLog, StateVersion, Task<ReminderRow?>> change
+    )
+    {
+        var (log, done) = (
+            logs.StateOf(names.Of(grain, name)),
+            new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)
+        );
+        Task? before;
+        lock (_changing)
+            (before, _changing[log.Name]) = (_changing.GetValueOrDefault(log.Name), done.Task);
+        try
+        {
+            if (before is not null)
+            {
+                await before.WaitAsync(timeout, logs.Time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                cancellationToken.ThrowIfCancellationRequested();
+            }
+            return await AdmitAsync(log, bytes, RepeatAsync, cancellationToken).ConfigureAwait(false);
+        }
+        finally
+        {
+            lock (_changing)
+                if (_changing.GetValueOrDefault(log.Name) == done.Task)
+                    _changing.Remove(log.Name);
+            done.SetResult();
+        }
+
+        async Task<ReminderRow?> RepeatAsync()
+        {
+            while (true)
+                try
+                {
+                    return await change(log, await log.FindAsync(0).ConfigureAwait(false)).ConfigureAwait(false);
+                }
+                catch (InconsistentStateException)
+                {
+                    cancellationToken.ThrowIfCancellationRequested();
+                }
+        }
+    }
+
+    private Task<T> AdmitAsync<T>(StateLog log, int bytes, Func<Task<T>> call, CancellationToken cancellationToken)
+    {
+        return lane.RunAsync(bytes, RunAsync, cancellationToken);
+
+        async Task<T> RunAsync(CancellationToken deadline)
+        {
+            Task<T>? called = null;
+            await log.Limit.RunAsync(() => called = call(), deadline).ConfigureAwait(false);
+            return await called!.ConfigureAwait(false);
+        }
+    }
+}

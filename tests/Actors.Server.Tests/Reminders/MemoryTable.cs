@@ -1,0 +1,105 @@
+using System.Reflection;
+using Actors.GrainState.Versions;
+using Actors.Infrastructure;
+using Actors.Protocol.Node;
+using Actors.Protocol.Node.Listing;
+using Actors.Protocol.Register;
+using Actors.Server.Node;
+using Actors.Server.Reminders;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Options;
+using Orleans.Configuration;
+
+namespace Actors.Server.Tests;
+
+/// <summary>The reminder table of one silo, without the silo.</summary>
+internal sealed class MemoryTable : ILogRegisters, IAsyncDisposable
+{
+    public static readonly DateTime Start = new(2026, 12, 18, 12, 0, 0, DateTimeKind.Utc);
+
+    private readonly ILogRegisters _real;
+    private int _listed;
+
+    public MemoryTable(ILogRegisters real, int format, string serviceId = "default")
+    {
+        (_real, Format) = (real, format);
+        var services = new ServiceCollection()
+            .AddLogging()
+            .AddSingleton<IRegisters>(this)
+            .AddSingleton(new SiloRegisters(this, null!))
+            .AddSingleton(new GrainLogs(() => this, TimeSpan.FromSeconds(30), TimeProvider.System))
+            .AddSingleton<IGrainContextAccessor>(new Accessor(this))
+            .BuildServiceProvider();
+        var cluster = Options.Create(new ClusterOptions { ServiceId = serviceId });
+        Table = new(services, cluster, Options.Create(new ReminderOptions()), TimeProvider.System, NullLoggerFactory.Instance);
+    }
+
+    public WriteOnceReminderTable Table { get; }
+
+    public ReminderStore Store => Table.Store;
+
+    /// <summary>The format that this silo knows of.</summary>
+    public int Format { get; set; }
+
+    /// <summary>Whether Orleans' reminder service makes the calls.</summary>
+    public bool IsScheduled { get; set; }
+
+    /// <summary>How many rows it has got in pages.</summary>
+    public int Listed => _listed;
+
+    /// <summary>Runs before each proposal and each page, and gets the key or the prefix.</summary>
+    public Func<string, Task> Before { get; set; } = _ => Task.CompletedTask;
+
+    public static ReminderEntry Entry(string grain, string name = "r", string type = "test") =>
+        new()
+        {
+            GrainId = GrainId.Create(type, grain),
+            ReminderName = name,
+            StartAt = Start,
+            Period = TimeSpan.FromMinutes(1),
+        };
+
+    public async Task ConvertAsync(int step = 7, Func<Task>? afterStep = null)
+    {
+        await Store.CopyAllAsync(() => step, (_, _, _) => afterStep?.Invoke() ?? Task.CompletedTask, default);
+        Assert.True(await Store.IsCopiedAsync(default));
+        await Store.EraseMachineAsync(default);
+    }
+
+    public async Task<Outcome> ProposeSystemAsync(SystemKey key, Proposal proposal, CancellationToken cancellationToken)
+    {
+        await Before(key.Key.Value);
+        return await _real.ProposeSystemAsync(key, proposal, cancellationToken);
+    }
+
+    async Task<StorePage> ILogRegisters.ReadRangeAsync(RangeRequest request, CancellationToken cancellationToken)
+    {
+        await Before(request.Prefix);
+        var page = await _real.ReadRangeAsync(RangeCodec.Decode(RangeCodec.Encode(request)), cancellationToken);
+        Interlocked.Add(ref _listed, page.Registers.Count);
+        return page;
+    }
+
+    public Task<Outcome> ProposeAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken) =>
+        _real.ProposeAsync(key, proposal, cancellationToken);
+
+    public Task<Outcome> ReadAsync(RegisterKey key, CancellationToken cancellationToken) => _real.ReadAsync(key, cancellationToken);
+
+    public Task<Proposal> WaitAsync(RegisterKey key, CancellationToken cancellationToken) => _real.WaitAsync(key, cancellationToken);
+
+    public Task<int> TrimAsync(SlotKey below, CancellationToken cancellationToken) => _real.TrimAsync(below, cancellationToken);
+
+    public ValueTask DisposeAsync() => Table.DisposeAsync();
+
+    private sealed class Accessor(MemoryTable silo) : IGrainContextAccessor
+    {
+        public IGrainContext GrainContext => silo.IsScheduled ? DispatchProxy.Create<IGrainContext, ReminderService>() : null!;
+    }
+
+    /// <summary>Orleans' reminder service, as far as a table sees it.</summary>
+    public class ReminderService : DispatchProxy
+    {
+        protected override object? Invoke(MethodInfo? targetMethod, object?[]? args) => Create<IReminderService, ReminderService>();
+    }
+}
