@@ -87,7 +87,7 @@ internal sealed class LogAppenders(IRegisters registers, TimeProvider time) : ID
                 log?.Close();
                 _logs[forwarded.Log] = log = new Appender(Open(forwarded.Log), forwarded.Writer);
             }
-            _closing ??= Detached.Timer(time, () => Close(each => time.GetElapsedTime(each.UsedAt) >= IdleMax), IdleMax, IdleMax);
+            _closing ??= Detached.Timer(time, CloseIdle, IdleMax, IdleMax);
             _waitingSize += size;
             if (log.Writer != forwarded.Writer)
                 (log.Writer, log.OtherAt) = (forwarded.Writer, log.UsedAt);
@@ -110,6 +110,18 @@ internal sealed class LogAppenders(IRegisters registers, TimeProvider time) : ID
     {
         await log.Driver.SkipToEndAsync().ConfigureAwait(false);
         log.HasEnd = true;
+    }
+
+    private void CloseIdle()
+    {
+        try
+        {
+            Close(log => time.GetElapsedTime(log.UsedAt) >= IdleMax);
+        }
+        catch (Exception)
+        {
+            // In a timer, it would end the process. The next tick closes the rest.
+        }
     }
 
     private void Close(Predicate<Appender> which)

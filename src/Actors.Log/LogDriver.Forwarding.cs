@@ -20,8 +20,8 @@ internal enum LogRole
 // Both ends of forwarding: the writer that leaves its entries to a node, and the node that appends them.
 internal sealed partial class LogDriver
 {
-    /// <summary>How long the renewal of a lease waits for a node before this process proposes it.</summary>
-    private static readonly TimeSpan RenewalPatience = TimeSpan.FromMilliseconds(50);
+    /// <summary>A renewal waits for a node for at most this share of its lease: a tenth of the time between two renewals.</summary>
+    private const double LeaseShare = 1.0 / 30;
 
     /// <summary>Even a busy log moves by a fraction of the smallest window in this time.</summary>
     private static readonly TimeSpan EndLasts = TimeSpan.FromMilliseconds(250);
@@ -34,6 +34,8 @@ internal sealed partial class LogDriver
 
     private long? _endAt;
     private Task _skipping = Task.CompletedTask;
+
+    /// <summary>Whether the last search has found no slot of others.</summary>
     private bool _wasAtEnd;
 
     /// <summary>Whether a driver that does not follow has lately seen the end of the log, so that <see cref="Next"/> suits a new
@@ -59,16 +61,22 @@ internal sealed partial class LogDriver
                 return _skipping;
             _skipping = skipping;
         }
+        // Outside the lock, because the search may end at once, and then sends entries.
         search.SetResult(SearchAsync());
         return skipping;
     }
 
-    /// <summary>Like <see cref="AppendAsync"/>, for the renewal of a lease, which must not wait for a node that hangs.</summary>
-    public async Task<AppliedEntry> RenewAsync(EntryId id, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken)
+    /// <summary>Like <see cref="AppendAsync"/>, for the renewal of a lease, which must not run out while a node hangs.</summary>
+    public async Task<AppliedEntry> RenewAsync(
+        EntryId id,
+        ReadOnlyMemory<byte> payload,
+        TimeSpan lease,
+        CancellationToken cancellationToken
+    )
     {
         var turn = AppendAsync(id, payload, cancellationToken);
         // Until the turn has come, because the entry may go to another node next.
-        using var hurry = Detached.Timer(_time, () => TakeBack(null), RenewalPatience, RenewalPatience);
+        using var hurry = Detached.Timer(_time, () => OnLate(null), lease * LeaseShare, lease * LeaseShare);
         return await turn.ConfigureAwait(false);
     }
 
@@ -99,7 +107,7 @@ internal sealed partial class LogDriver
     {
         await Detached.FromCaller();
         var known = Next;
-        // A lone writer needs one read. If that finds a slot, it fetches up to three copies.
+        // A lone writer needs one read. Beside others, each read would fetch a slot.
         var end =
             _wasAtEnd && await _slots.ReadAsync(known, _stopping.Token).ConfigureAwait(false) is null
                 ? known
@@ -113,11 +121,18 @@ internal sealed partial class LogDriver
     {
         lock (_lock)
         {
-            var open = _appends.Count;
-            foreach (var entry in _replica.Skip(end, appended))
-                _appends.Complete(entry);
-            Advance(open);
-            _endAt = _time.GetTimestamp();
+            try
+            {
+                var open = _appends.Count;
+                foreach (var entry in _replica.Skip(end, appended))
+                    _appends.Complete(entry);
+                Advance(open);
+                _endAt = _time.GetTimestamp();
+            }
+            catch (Exception exception)
+            {
+                Break(exception);
+            }
         }
         Pump();
     }
@@ -141,7 +156,7 @@ internal sealed partial class LogDriver
     private async Task ForwardAsync(LogPeer.Candidate node, SlotBatch batch)
     {
         await Detached.FromCaller();
-        using (_time.CreateTimer(_ => TakeBack(batch), null, _peer.Patience, Timeout.InfiniteTimeSpan))
+        using (_time.CreateTimer(_ => OnLate(batch), null, _peer.Patience, Timeout.InfiniteTimeSpan))
             if (await _peer.AppendAsync(node, Next, batch, _stopping.Token).ConfigureAwait(false) is { } decided)
                 await LearnAsync(decided, batch).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         lock (_lock)
@@ -167,13 +182,30 @@ internal sealed partial class LogDriver
             OnDecided(decided.First + i, decided.Winners[i]);
     }
 
-    /// <summary>Ends the wait for a node: the driver proposes the entries by itself.</summary>
+    /// <summary>Ends the wait for a node: the driver proposes the entries by itself. Called by timers, so it never throws.</summary>
     /// <param name="batch">Null for all.</param>
-    private void TakeBack(SlotBatch? batch)
+    private void OnLate(SlotBatch? batch)
+    {
+        try
+        {
+            if (!TakeBack(batch))
+                return;
+            Pump();
+            // The node may go on to append for others. The driver would learn their slots one by one, by losing each.
+            (_role == LogRole.Replica ? ReachEndAsync(_stopping.Token) : SkipToEndAsync()).Ignore();
+        }
+        catch (Exception exception)
+        {
+            Stop(exception);
+        }
+    }
+
+    /// <returns>Whether a node had any of the entries.</returns>
+    private bool TakeBack(SlotBatch? batch)
     {
         lock (_lock)
         {
-            var overdue = _overdue;
+            var before = _overdue;
             // From the last one, because each goes to the front of the queue.
             for (var i = _forwarded.Count - 1; i >= 0; i--)
                 if (batch is null || _forwarded[i] == batch)
@@ -182,11 +214,7 @@ internal sealed partial class LogDriver
                     _forwarded.RemoveAt(i);
                     _overdue++;
                 }
-            if (overdue == _overdue)
-                return;
+            return _overdue > before;
         }
-        Pump();
-        // The node may go on to append for others. The driver would learn their slots one by one, by losing each.
-        (_role == LogRole.Replica ? ReachEndAsync(_stopping.Token) : SkipToEndAsync()).Ignore();
     }
 }

@@ -162,8 +162,8 @@ public sealed class LogPeerTests : IAsyncDisposable
         await driver.CatchUpAsync(1, Token);
         Pause(_ranked[0]);
         var before = driver.AppendAsync(new EntryId(Guid.NewGuid(), 0), new byte[1], Token);
-        var renewal = driver.RenewAsync(new EntryId(Guid.NewGuid(), 0), new byte[1], Token);
-        _time.Advance(TimeSpan.FromMilliseconds(50));
+        var renewal = driver.RenewAsync(new EntryId(Guid.NewGuid(), 0), new byte[1], TimeSpan.FromMilliseconds(300), Token);
+        _time.Advance(TimeSpan.FromMilliseconds(10));
         await Task.WhenAll(before, renewal);
         Assert.Equal([_ranked[0]], Asked);
     }

@@ -23,7 +23,7 @@ internal sealed class LockMachine : IAsyncDisposable
             // Only a process that holds several locks asks for groups. One that looks at locks writes nothing.
             IsPatient = true,
             HasLeases = true,
-            Renews = static command => command.Action is LockAction.Renew or LockAction.RenewGroup,
+            Renews = static command => command.Action is LockAction.Renew or LockAction.RenewGroup ? command.Lease : null,
             Restored = static (state, least) => state.Restored(least),
             Limit = new(_quota, SizeOf, "locks", Remedy),
         };

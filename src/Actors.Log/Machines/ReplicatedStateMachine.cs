@@ -123,8 +123,8 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
     /// <summary>Whether leases depend on the machine, so that its calls skip admission. Default: false.</summary>
     internal bool HasLeases { get; init; }
 
-    /// <summary>Whether a command renews a lease: see <see cref="LogDriver.RenewAsync"/>. Default: none does.</summary>
-    internal Predicate<TCommand> Renews { get; init; } = static _ => false;
+    /// <summary>The lease that a command renews, if any: see <see cref="LogDriver.RenewAsync"/>. Default: none.</summary>
+    internal Func<TCommand, TimeSpan?> Renews { get; init; } = static _ => null;
 
     /// <summary>The quota that its rules keep. Default: none.</summary>
     internal MachineLimit<TState>? Limit { get; init; }
@@ -163,7 +163,7 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
         using var turn = await _commands.EnterAsync(id, payload.Length, cancellationToken).ConfigureAwait(false);
         try
         {
-            return await SendAsync(payload, id, renews: false, turn.Token).ConfigureAwait(false);
+            return await SendAsync(payload, id, renews: null, turn.Token).ConfigureAwait(false);
         }
         catch (Exception failure)
         {
@@ -172,7 +172,7 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
         }
     }
 
-    private async Task<TResult> SendAsync(byte[] payload, EntryId? given, bool renews, CancellationToken cancellationToken)
+    private async Task<TResult> SendAsync(byte[] payload, EntryId? given, TimeSpan? renews, CancellationToken cancellationToken)
     {
         var id = given ?? await NewIdAsync(null, cancellationToken).ConfigureAwait(false);
         var (run, applied) = await AppendAsync(id, payload, renews, cancellationToken).ConfigureAwait(false);
@@ -262,7 +262,7 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
     private async Task<(MachineRun<TState, TResult> Run, AppliedEntry Applied)> AppendAsync(
         EntryId id,
         ReadOnlyMemory<byte> payload,
-        bool renews,
+        TimeSpan? renews,
         CancellationToken cancellationToken
     )
     {
@@ -273,8 +273,8 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
             {
                 if (isRepeated)
                     run = await RunAsync(cancellationToken).ConfigureAwait(false);
-                var turn = renews
-                    ? run.Driver.RenewAsync(id, payload, cancellationToken)
+                var turn = renews is { } lease
+                    ? run.Driver.RenewAsync(id, payload, lease, cancellationToken)
                     : run.Driver.AppendAsync(id, payload, cancellationToken);
                 return (run, await turn.ConfigureAwait(false));
             }

@@ -14,6 +14,15 @@ internal sealed record DirectService(
     Func<ForwardedEntries, Task<DecidedSlots?>> Append
 )
 {
+    /// <summary>The most bytes of entries that the connection has in progress. The node declines further ones, because it must go on to
+    /// read batches.</summary>
+    public const int EntriesBytesMax = 16 * 1024 * 1024;
+
+    /// <summary>What a small call counts for.</summary>
+    private const int EntriesBytesMin = 1024;
+
+    private long _entriesBytes;
+
     /// <summary>Answers a frame, whose body can change afterwards. Never throws.</summary>
     public async Task<Frame> AnswerAsync(Frame asked)
     {
@@ -37,8 +46,18 @@ internal sealed record DirectService(
         // A node of 0.6 asks what this node takes.
         if (entries.Length == 0)
             return [Greeting.Version];
-        // The log may be busy, and the thread that has received them also reads for others.
-        await PoolBypass.Yield();
-        return ForwardedEntries.Encode(await Append(ForwardedEntries.Decode(entries.Span)).ConfigureAwait(false));
+        var bytes = Math.Max(entries.Length, EntriesBytesMin);
+        try
+        {
+            if (Interlocked.Add(ref _entriesBytes, bytes) > EntriesBytesMax)
+                return ForwardedEntries.Encode(null);
+            // The log may be busy, and the thread that has received them also reads for others.
+            await PoolBypass.Yield();
+            return ForwardedEntries.Encode(await Append(ForwardedEntries.Decode(entries.Span)).ConfigureAwait(false));
+        }
+        finally
+        {
+            Interlocked.Add(ref _entriesBytes, -bytes);
+        }
     }
 }

@@ -115,6 +115,26 @@ public sealed class ForwardedEntriesTests : IAsyncLifetime
         await Task.WhenAll(waiting);
     }
 
+    [Fact]
+    public async Task A_connection_with_too_many_entries_in_progress_is_declined_until_they_are_decided()
+    {
+        var decision = new TaskCompletionSource<DecidedSlots?>();
+        var service = new DirectService(_ => throw new InvalidDataException(), _ => decision.Task);
+        var large = new SlotBatch([new(new EntryId(Guid.NewGuid(), 0), new byte[SlotBatch.BytesMax])]);
+        var frame = new Frame(1, FrameKind.Entries, (Two with { Entries = large }).Encode());
+        var waiting = Enumerable
+            .Range(0, DirectService.EntriesBytesMax / frame.Body.Length)
+            .Select(_ => service.AnswerAsync(frame))
+            .ToList();
+
+        var beyond = service.AnswerAsync(frame);
+        decision.SetResult(new DecidedSlots(41, []));
+
+        Assert.Null(ForwardedEntries.DecodeAnswer((await beyond).Body.Span));
+        Assert.All(await Task.WhenAll(waiting), answer => Assert.NotNull(ForwardedEntries.DecodeAnswer(answer.Body.Span)));
+        Assert.NotNull(ForwardedEntries.DecodeAnswer((await service.AnswerAsync(frame)).Body.Span));
+    }
+
     private async Task<DecidedSlots?> AppendAsync()
     {
         await ConnectAsync();
