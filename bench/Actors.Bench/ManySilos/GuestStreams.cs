@@ -19,9 +19,13 @@ internal sealed class GuestStreams(IServiceProvider silo)
 
     public static void Add(ISiloBuilder silo, bool hasBacklog)
     {
-        silo.AddWriteOnceStreams(Provider);
         if (!hasBacklog)
+        {
+            silo.AddWriteOnceStreams(Provider);
             return;
+        }
+        // The default caches of the eight queues would hold two thirds of the backlog.
+        silo.AddWriteOnceStreams(Provider, options => options.CacheBytes = 2 << 20);
         // The subscribers hang while the backlog grows. No event is to be repeated or dead-lettered for that.
         silo.Configure<SiloMessagingOptions>(options => options.ResponseTimeout = TimeSpan.FromMinutes(30));
         silo.Services.Configure<StreamPullingAgentOptions>(Provider, options => options.MaxEventDeliveryTime = TimeSpan.FromHours(1));
@@ -39,14 +43,14 @@ internal sealed class GuestStreams(IServiceProvider silo)
         return received;
     }
 
-    /// <summary>The subscribers hang until all events are stored. Then each takes another time for an event, up to 0.5 s.</summary>
+    /// <summary>The subscribers hang until all events are stored. Then each takes another time for an event, up to 2 s.</summary>
     public async Task<Measurement> DrainAsync(int megabytes, FetchedBytes fetched, CancellationToken token)
     {
         var stored = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         Receiver.Work = async sent =>
         {
             await stored.Task;
-            await Task.Delay(sent.Producer / 2, token);
+            await Task.Delay(2 * sent.Producer, token);
         };
         var deliveries = new Task[megabytes * (1_000_000 / BacklogEventBytes)];
         await Parallel.ForAsync(
