@@ -89,10 +89,13 @@ internal sealed class InsteadOptions
         Description = "Instead: compare grain state with PostgreSQL and Redis, and measure it under faults and from guests.",
     };
 
-    private readonly Option<bool> _application = new("--application")
-    {
-        Description = "Instead: compare an application's load with replicated PostgreSQL and Valkey. Needs root.",
-    };
+    private readonly Option<string[]> _application = OptionKinds.Names(
+        "--application",
+        "S",
+        "Instead: compare an application's load on this build, the last release, replicated Valkey and replicated PostgreSQL.",
+        ApplicationComparison.Systems,
+        ArgumentArity.ZeroOrMore
+    );
 
     private readonly Option<bool> _heavy = new("--heavy")
     {
@@ -163,6 +166,13 @@ internal sealed class InsteadOptions
         Description = "Instead: build release 0.7 too, and compare steady writes of grain state with it. Needs root.",
     };
 
+    private readonly Option<int?> _reactivate = OptionKinds.Count(
+        "--reactivate",
+        "Instead: store so many states, and compare cold activations with the last release, also with a node down. Needs root.",
+        "no",
+        GrowMax
+    );
+
     private readonly SilosOptions _silos = new();
 
     public IEnumerable<Option> All =>
@@ -191,6 +201,7 @@ internal sealed class InsteadOptions
             _start,
             _against,
             _steady,
+            _reactivate,
             .. _silos.All,
         ];
 
@@ -231,7 +242,8 @@ internal sealed class InsteadOptions
         parsed.GetValue(_tls) ? new TlsRun(silo, BenchOptions.Client, settings, progress)
         : parsed.GetValue(_storage)
             ? new StorageRun(new(parsed.GetValue(_stored) ?? Stored, settings, progress), Layouts(parsed), settings, progress)
-        : parsed.GetValue(_application) ? new ApplicationRun(settings, progress)
+        : parsed.GetResult(_application) is { Implicit: false }
+            ? new ApplicationRun(parsed.GetValue(_application) ?? [], settings, progress)
         : parsed.GetValue(_heavy) ? new HeavyRun(settings, progress)
         : parsed.GetValue(_background) is { } passing ? new BackgroundRun(passing, settings, progress)
         : parsed.GetValue(_cold) is { } cold ? new ColdRun(cold, settings, progress)
@@ -242,6 +254,7 @@ internal sealed class InsteadOptions
         : parsed.GetValue(_start) ? new StartRun(new ActorsSystem(silo), settings, progress)
         : parsed.GetValue(_against) is { } revision ? new AgainstRun(revision, settings, progress)
         : parsed.GetValue(_steady) ? new SteadyRun(settings, progress)
+        : parsed.GetValue(_reactivate) is { } stored ? new ReactivationRun(stored, settings, progress)
         : _silos.Plan(parsed) is { } plan ? new SilosRun(plan, settings, progress)
         : null;
 

@@ -8,6 +8,9 @@ namespace Actors.Bench.Against;
 /// <param name="Node">The path of <c>actors-node</c>.</param>
 internal sealed record KeptRelease(string Bench, string Node)
 {
+    /// <summary>The name of the last release.</summary>
+    public const string Last = "0.8";
+
     /// <summary>The same programs of this build.</summary>
     public static KeptRelease Present { get; } = new(typeof(KeptRelease).Assembly.Location, BenchOptions.Node);
 

@@ -137,6 +137,7 @@ internal sealed class GuestProcess(GuestSettings settings) : IObserver<ReminderE
             PostgresServers.AddMembershipAndReminders(silo, number);
             return;
         }
+        ActorsHosts.CompleteSocketsInline();
         if (settings.Part != SilosPart.Nodes)
             silo.UseNode(SiloSettings.Count + number, nodes, "").UseWriteOnce(options => options.Votes = false);
         silo.UseWriteOnceReminders();

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Actors.Bench.Against;
 
 namespace Actors.Bench.ManySilos;
 
@@ -23,7 +24,7 @@ internal enum SilosPart
 /// <param name="Beside">The other systems.</param>
 internal sealed record SilosPlan(SilosPart[] Parts, int[] Guests, string[] Beside, int Reminders, int BacklogMB)
 {
-    public const string Earlier = "0.8",
+    public const string Earlier = KeptRelease.Last,
         Postgres = "postgres";
 
     public static SilosPlan Whole { get; } = new(Enum.GetValues<SilosPart>(), [3, 10, 30], [Earlier, Postgres], 1_000_000, 200);

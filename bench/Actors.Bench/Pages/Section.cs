@@ -31,7 +31,7 @@ internal sealed record Section(string Name, string Arguments, string Length, Fun
     [
         Compared(SystemComparison.Comparison, "--workload decide race read firstread append failover", ThreeRounds),
         Compared(StorageComparison.Comparison, "--storage --layout nodes", ThreeRounds),
-        Compared(ApplicationRun.Storages, "--application", "--rounds 3 --warm-up 45"),
+        Compared(ApplicationComparison.Comparison, "--application", "--rounds 1 --seconds 30"),
         Compared(HeavyComparison.Comparison, "--heavy", ThreeRounds),
         Compared(ColdComparison.Comparison, "--cold 10000000", ThreeRounds),
         Compared(BackgroundComparison.Comparison, "--background 100000", "--rounds 1"),

@@ -48,6 +48,22 @@ internal sealed record Measurement(
     [JsonPropertyName("heap_bytes")]
     public double? HeapBytes { get; init; }
 
+    /// <summary>How many calls the load has made, counted or not.</summary>
+    [JsonPropertyName("calls")]
+    public long? Calls { get; init; }
+
+    /// <summary>The rows of states that all nodes write for one call.</summary>
+    [JsonPropertyName("row_writes")]
+    public double? RowWrites { get; init; }
+
+    /// <summary>The gets of RocksDB on all nodes for one call.</summary>
+    [JsonPropertyName("gets")]
+    public double? Gets { get; init; }
+
+    /// <summary>The seconds that the silos spend in the JIT compiler.</summary>
+    [JsonPropertyName("compile_s")]
+    public double? CompileS { get; init; }
+
     public OpenLoopResult? OpenLoop { get; init; }
 
     /// <inheritdoc cref="OverloadRow.Lost"/>

@@ -23,6 +23,9 @@ internal sealed partial class MeasurementJson : JsonSerializerContext
                 FailedPercent = Short(measurement.FailedPercent),
                 Syncs = Short(measurement.Syncs),
                 Bytes = Short(measurement.Bytes),
+                RowWrites = Short(measurement.RowWrites),
+                Gets = Short(measurement.Gets),
+                CompileS = Short(measurement.CompileS),
             },
             Default.Measurement
         );

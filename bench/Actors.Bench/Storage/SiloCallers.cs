@@ -36,6 +36,7 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
             SiloOrder.AwaitSilos silos => AwaitSilosAsync(silos.Count, cancellationToken),
             SiloOrder.Write write => WriteAsync(write, cancellationToken),
             SiloOrder.Visit visit => new SiloVisits(_grains, visit).RunAsync(cancellationToken),
+            SiloOrder.Totals totals => Task.FromResult(SiloTotals.Read(services, totals)),
             SiloOrder.Change change => EachAsync(change, StoringGrains.WriteOnce, change.Count, TimeSpan.MaxValue, index =>
                 ChangeAsync(change, index)
             ),

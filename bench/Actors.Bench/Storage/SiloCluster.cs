@@ -28,6 +28,12 @@ internal sealed record SiloCluster(string Program) : IServers
     /// <inheritdoc cref="SiloSettings.IsPlain"/>
     public bool IsPlain { get; init; }
 
+    /// <inheritdoc cref="SiloSettings.HasDefaultRuntime"/>
+    public bool HasDefaultRuntime { get; init; }
+
+    /// <inheritdoc cref="SiloSettings.HasValkey"/>
+    public bool HasValkey { get; init; }
+
     public bool HasTransactions { get; init; }
 
     /// <inheritdoc cref="SiloSettings.HasWork"/>
@@ -158,6 +164,8 @@ internal sealed record SiloCluster(string Program) : IServers
         {
             Feeds = Feeds,
             IsPlain = IsPlain,
+            HasDefaultRuntime = HasDefaultRuntime,
+            HasValkey = HasValkey,
             HasTransactions = HasTransactions,
             HasWork = HasWork,
             RepairsOnOrder = RepairsOnOrder,
@@ -165,7 +173,7 @@ internal sealed record SiloCluster(string Program) : IServers
             Overloaded = Overloaded,
         };
         string[] arguments = [Program, SiloProcess.Command, JsonSerializer.Serialize(settings)];
-        if (IsPlain)
+        if (HasDefaultRuntime)
             arguments = ["exec", "--runtimeconfig", $"{AppContext.BaseDirectory}Storage/plain.runtimeconfig.json", .. arguments];
         var server = new ServerSpec($"silo {name}", settings.Directory, "dotnet", arguments, [port, port + 1, port + 2]);
         // A heap of 1.5 GiB, as in a container of 2 GiB.

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Actors.Bench.Application;
 using Actors.Bench.Load;
 using Actors.Bench.Overload;
 
@@ -8,6 +9,7 @@ namespace Actors.Bench.Storage;
 [JsonDerivedType(typeof(AwaitSilos), nameof(AwaitSilos))]
 [JsonDerivedType(typeof(Write), nameof(Write))]
 [JsonDerivedType(typeof(Visit), nameof(Visit))]
+[JsonDerivedType(typeof(Totals), nameof(Totals))]
 [JsonDerivedType(typeof(Change), nameof(Change))]
 [JsonDerivedType(typeof(Fill), nameof(Fill))]
 [JsonDerivedType(typeof(Reactivate), nameof(Reactivate))]
@@ -35,7 +37,12 @@ internal abstract record SiloOrder
     public sealed record Write(string Way, int Callers, LoadTimes Times, int GrainsPerCaller = 1) : SiloOrder;
 
     /// <summary>An application's load: in an open loop at a rate, or without one in a closed loop.</summary>
-    public sealed record Visit(string Way, double? PerSecond, LoadTimes Times) : SiloOrder;
+    /// <param name="AwaitsSweep">Whether the closed loop also lasts for the sweep's interval, and until a pass has ended.</param>
+    public sealed record Visit(string Way, double? PerSecond, LoadTimes Times, bool AwaitsSweep = false) : SiloOrder;
+
+    /// <summary>Reads the <see cref="SiloTotals"/>.</summary>
+    /// <param name="OfStore">Whether the silo is a node of this build, whose store counts.</param>
+    public sealed record Totals(bool OfStore) : SiloOrder;
 
     /// <summary>Activates and changes some of all <see cref="LargeStates"/>, evenly spread.</summary>
     public sealed record Change(int First, int Count, int All) : SiloOrder;

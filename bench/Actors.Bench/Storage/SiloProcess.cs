@@ -24,6 +24,8 @@ internal static class SiloProcess
     {
         var port = SiloSettings.PortOf(settings.Node);
         string[] nodes = [.. Enumerable.Range(0, SiloSettings.Count + (settings.Joins ? 1 : 0)).Select(settings.AddressOf)];
+        if (!settings.HasDefaultRuntime)
+            ActorsHosts.CompleteSocketsInline();
         using var host = ActorsHosts.Silo(silo =>
         {
             silo.ConfigureLogging(logging =>
@@ -31,7 +33,7 @@ internal static class SiloProcess
             );
             silo.Services.AddPlacementDirector<KeyPlacement, KeyPlacementDirector>();
             if (settings.IsPlain)
-                ValkeyConnection.AddStorage(silo.UseDevelopmentClustering(IPEndPoint.Parse(nodes[0])));
+                silo.UseDevelopmentClustering(IPEndPoint.Parse(nodes[0]));
             else
                 silo.UseNode(settings.Node, nodes, settings.Directory).AddWriteOnceGrainStorage(StoringGrains.WriteOnce);
             silo.Services.AddHealthChecks();
@@ -47,6 +49,8 @@ internal static class SiloProcess
                 silo.AddWriteOnceGrainStorage(SiloWork.Storage, options => options.ExpireAfter = TimeSpan.FromDays(1));
             if (settings.HasRedis)
                 RedisServer.AddStorage(silo);
+            if (settings.HasValkey)
+                ValkeyConnection.AddStorage(silo);
             foreach (var storage in settings.Postgres)
                 PostgresServers.AddStorage(silo, storage);
             if (settings.HasTransactions)

@@ -19,8 +19,14 @@ internal sealed record SiloSettings(int Node, string Directory, bool HasRedis, I
     /// <summary>Those of <see cref="SiloFeeds"/> that it has.</summary>
     public IReadOnlyList<string> Feeds { get; init; } = [];
 
-    /// <summary>Whether it runs without Actors and its runtime settings, and has the storage of <see cref="ValkeyServers"/>.</summary>
+    /// <summary>Whether it runs without Actors.</summary>
     public bool IsPlain { get; init; }
+
+    /// <summary>Whether it has the runtime settings of .NET, instead of those of <c>actors-node</c>.</summary>
+    public bool HasDefaultRuntime { get; init; }
+
+    /// <summary>Whether it has the storage of <see cref="ValkeyServers"/>.</summary>
+    public bool HasValkey { get; init; }
 
     public bool HasTransactions { get; init; }
 

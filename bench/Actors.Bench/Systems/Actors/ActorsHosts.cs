@@ -27,8 +27,14 @@ internal static class ActorsHosts
     /// <param name="addresses">The addresses of all nodes, on a network that no other machine reaches.</param>
     /// <param name="directory">Its data.</param>
     /// <param name="configure">What it has besides.</param>
-    public static IHost Silo(int node, IReadOnlyList<string> addresses, string directory, Action<ISiloBuilder> configure) =>
-        Silo(silo => configure(silo.UseNode(node, addresses, directory)));
+    public static IHost Silo(int node, IReadOnlyList<string> addresses, string directory, Action<ISiloBuilder> configure)
+    {
+        CompleteSocketsInline();
+        return Silo(silo => configure(silo.UseNode(node, addresses, directory)));
+    }
+
+    /// <summary>As <c>Silo</c> does, and as docs/configuration.md advises. The runtime reads it when it creates the first socket.</summary>
+    public static void CompleteSocketsInline() => Environment.SetEnvironmentVariable("DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS", "1");
 
     public static IHost Silo(Action<ISiloBuilder> configure)
     {
@@ -40,17 +46,13 @@ internal static class ActorsHosts
         return builder.Build();
     }
 
-    public static ISiloBuilder UseNode(this ISiloBuilder silo, int node, IReadOnlyList<string> addresses, string directory)
-    {
-        // As `Silo` does, and as docs/configuration.md advises. The runtime reads it when it creates the first socket.
-        Environment.SetEnvironmentVariable("DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS", "1");
-        return silo.UseWriteOnce(options =>
+    public static ISiloBuilder UseNode(this ISiloBuilder silo, int node, IReadOnlyList<string> addresses, string directory) =>
+        silo.UseWriteOnce(options =>
         {
             (options.Node, options.DataDirectory, options.Insecure) = (NameOf(node), directory, true);
             foreach (var (other, address) in addresses.Index())
                 options.Nodes[NameOf(other)] = address;
         });
-    }
 
     /// <param name="nodes">The addresses at which the nodes name the gateways.</param>
     /// <param name="tls">Its certificate; null without TLS.</param>
