@@ -111,6 +111,8 @@ public sealed class ProducerTests : IAsyncDisposable
     {
         var resent = new Guid([1, .. new byte[15]]);
         await _log.AppendAsync(new EntryId(resent, await _log.SinceAsync()), new byte[] { 1 });
+        // The node looks for the end again.
+        _time.Advance(LogPeer.WritersLast);
         var next = await _log.NextAsync(TestContext.Current.CancellationToken);
         _log.Follow(true);
         await _log.AppendAsync(new EntryId(resent, await _log.SinceAsync()), new byte[] { 1 });

@@ -2,6 +2,7 @@ using Actors.ClusterClient.Direct;
 using Actors.Infrastructure;
 using Actors.Log;
 using Actors.Protocol.Log;
+using Actors.Protocol.Node.Identity;
 using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -70,7 +71,7 @@ public sealed class ForwardingTests
     }
 
     [Fact(Timeout = Hang.AfterMs)]
-    public async Task A_node_appends_nothing_for_a_client_of_another_cluster()
+    public async Task A_node_appends_nothing_for_a_client_of_another_cluster_or_while_it_does_not_vote()
     {
         await using var nodes = new NodeSet();
         await nodes.StartAsync((silo, node) => silo.UseWriteOnce(options => nodes.Fill(options, node)));
@@ -80,6 +81,11 @@ public sealed class ForwardingTests
         Assert.Null(await endpoint.Welcome(new Greeting("n1", "another"), caller: null).Append(entries));
 
         var own = new Greeting("n1", (await endpoint.HandshakeAsync()).Fingerprint);
+        var gate = nodes.Services("n1").GetRequiredService<VotingGate>();
+        gate.Close("The test has closed the gate.");
+        Assert.Null(await endpoint.Welcome(own, caller: null).Append(entries));
+
+        gate.Open();
         Assert.Equal(1, (await endpoint.Welcome(own, caller: null).Append(entries))!.End);
     }
 }
