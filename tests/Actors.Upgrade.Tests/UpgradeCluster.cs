@@ -66,6 +66,19 @@ internal sealed class UpgradeCluster(Installations installed, Release applicatio
         return answer.IsSuccessStatusCode ? text : throw new HttpRequestException($"{method} {path} at {name}: {text}");
     }
 
+    /// <summary>Runs <c>actors</c> of the present build, demands that it succeeds, and returns its output.</summary>
+    public async Task<string> RunToolAsync(params string[] arguments)
+    {
+        var start = Programs.Dotnet(Path.Combine(Build.Present.Directory, "Actors.Tool.dll"), [.. arguments, "--connect-timeout", "30"]);
+        start.Environment["ACTORS_NODE"] = string.Join(',', Addresses.Split(',').Select(node => node.Split('=')[1]));
+        start.RedirectStandardError = true;
+        using var tool = Programs.Start(start);
+        var printed = await Task.WhenAll(tool.StandardOutput.ReadToEndAsync(), tool.StandardError.ReadToEndAsync());
+        await tool.WaitForExitAsync();
+        Assert.True(tool.ExitCode == 0, $"'actors {string.Join(' ', arguments)}' has exited with {tool.ExitCode}: {printed[1]}");
+        return printed[0];
+    }
+
     /// <summary>Stops one node after the other, and starts it with another version.</summary>
     public async Task ChangeAsync(Build build, params IEnumerable<string> names)
     {
@@ -87,10 +100,17 @@ internal sealed class UpgradeCluster(Installations installed, Release applicatio
         return process;
     }
 
-    public Task PrintsAsync(string name, string text) =>
-        Eventually.IsAsync($"{name} prints '{text}'", () => Task.FromResult(_running[name].Output.Any(line => line.Contains(text))));
+    /// <summary>The lines with a text that a silo has printed since its start.</summary>
+    public int CountLines(string name, string text) => _running[name].Output.Count(line => line.Contains(text));
 
-    public Task KillAsync(string name) => _running[name].KillAsync();
+    public Task PrintsAsync(string name, string text) =>
+        Eventually.IsAsync($"{name} prints '{text}'", () => Task.FromResult(CountLines(name, text) > 0));
+
+    public Task KillAsync(string name)
+    {
+        Serving.Remove(name, out _);
+        return _running[name].KillAsync();
+    }
 
     /// <summary>Starts a node and returns when it votes and serves.</summary>
     /// <exception cref="InvalidOperationException">It has ended, with what it printed.</exception>

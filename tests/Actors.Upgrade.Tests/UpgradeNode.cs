@@ -6,6 +6,7 @@ using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Clustering;
 using Actors.Server.Node;
+using Actors.Upgrade.Tests.Reminders;
 using Actors.Upgrade.Tests.Stored;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -56,6 +57,7 @@ internal static class UpgradeNode
         }
         HeldLocks.Map(app);
         TorturedMap.Map(app);
+        ReminderCalls.Map(app);
         ShortLivedStates.Map(app);
         if (format > 0)
             ReadUpTo(app.Services, format);

@@ -1,5 +1,6 @@
 using System.Net;
 using Actors.Server.Clustering;
+using Actors.Upgrade.Tests.Reminders;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -67,7 +68,7 @@ internal sealed class StoredApplication : IAsyncDisposable
     /// <param name="data">The directory of this node.</param>
     public static void Configure(IHostApplicationBuilder builder, Release release, string node, string nodes, string data)
     {
-        builder.Services.AddSmallCaches();
+        builder.Services.AddSmallCaches().AddSingleton(new TickFile(data));
         builder.UseOrleans(silo =>
         {
             if (node == UpgradeCluster.Guest)

@@ -1,0 +1,161 @@
+using System.Collections.Concurrent;
+using System.Net.Http.Json;
+
+namespace Actors.Upgrade.Tests.Reminders;
+
+/// <summary>Callers that register, update and remove reminders through whatever silo serves, and keep a <see cref="ReminderRecord"/>.
+/// The load ends if a grain finds something other than what was confirmed, or if the handle of its reminder is refused.</summary>
+/// <param name="nodes">The cluster.</param>
+/// <param name="silos">Those with the application.</param>
+/// <param name="record">Gets each change.</param>
+internal sealed class ReminderLoad(UpgradeCluster nodes, IReadOnlyList<string> silos, ReminderRecord record) : IAsyncDisposable
+{
+    /// <summary>Orleans' words for an outdated handle.</summary>
+    public const string Refusal = "tag mismatch";
+
+    private const int Callers = 4,
+        FillBatch = 100,
+        Batch = 8;
+
+    /// <summary>So many users of each caller get half of its changes, so that removed reminders are registered again.</summary>
+    private const int BusyUsers = 20;
+
+    private static readonly TimeSpan Rest = TimeSpan.FromMilliseconds(200);
+
+    private readonly List<string>[] _users = [.. Enumerable.Range(0, Callers).Select(_ => new List<string>())];
+    private readonly ConcurrentDictionary<string, byte[]?> _handles = new();
+    private readonly CancellationTokenSource _enough = new();
+    private Task[] _callers = [];
+    private int _changes,
+        _rounds;
+
+    /// <summary>Whether each round also registers a reminder that is due within seconds.</summary>
+    public bool SetsAlarms { get; set; }
+
+    /// <summary>The confirmed reminders that are due within seconds. They are never changed.</summary>
+    public ConcurrentQueue<UserReminder> Alarms { get; } = new();
+
+    /// <summary>The error of each change with an unknown outcome.</summary>
+    public ConcurrentQueue<string> Errors { get; } = new();
+
+    /// <summary>Random, so that a store's compression does not hide it.</summary>
+    public static string NewUser() => $"{Guid.NewGuid():N}";
+
+    /// <summary>Registers reminders that are not due for weeks.</summary>
+    public Task FillAsync(int count) =>
+        Task.WhenAll(
+            _users.Select(async users =>
+            {
+                while (users.Count < count / Callers)
+                    users.AddRange(
+                        await ConfirmedAsync(Enumerable.Range(0, FillBatch).Select(_ => new ReminderChange(Distant(NewUser()))))
+                    );
+            })
+        );
+
+    /// <summary>Registers reminders that are due at once, and returns their users.</summary>
+    public Task<List<string>> RingAsync(int count) =>
+        ConfirmedAsync(Enumerable.Range(0, count).Select(_ => new ReminderChange(Due(NewUser(), TimeSpan.Zero))));
+
+    public void Start() => _callers = [.. _users.Select(CallAsync)];
+
+    /// <summary>Waits until the callers have made some more rounds of changes without an error.</summary>
+    public async Task GoesOnAsync()
+    {
+        var rounds = _rounds + (5 * Callers);
+        await Eventually.IsAsync("changes are confirmed", () => Task.FromResult(_rounds >= rounds || _callers.Any(each => each.IsFaulted)));
+        await Task.WhenAll(_callers.Where(caller => caller.IsFaulted));
+    }
+
+    public async Task EndAsync()
+    {
+        await _enough.CancelAsync();
+        await Task.WhenAll(_callers);
+    }
+
+    /// <summary>Updates a reminder, and returns the error of a removal with its handle from before the update.</summary>
+    public async Task<string?> RemoveWithOutdatedHandleAsync()
+    {
+        var (user, handle) = _handles.First(each => each.Value is not null && _users[0].Contains(each.Key));
+        Assert.Single(await ConfirmedAsync([new(Distant(user))]));
+        // Not in the record, so that the reminder must stay.
+        return Assert.Single(await SendAsync([new(new(user), handle)])).Error;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await EndAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _enough.Dispose();
+    }
+
+    private async Task CallAsync(List<string> users)
+    {
+        while (!_enough.IsCancellationRequested)
+        {
+            var alarm = Due(NewUser(), Random.Shared.NextDouble() * TimeSpan.FromSeconds(10));
+            var newcomer = NewUser();
+            var picked = Enumerable.Range(0, Batch).Select(i => users[Random.Shared.Next(i % 2 == 0 ? BusyUsers : users.Count)]);
+            List<ReminderChange> changes = [.. picked.Distinct().Select(ChangeOf), new(Distant(newcomer))];
+            if (SetsAlarms)
+                changes.Add(new(alarm));
+            users.Add(newcomer);
+            var confirmed = await ConfirmedAsync(changes);
+            // A change with an unknown outcome may take effect at any time.
+            foreach (var user in changes.Select(change => change.Reminder.User).Except(confirmed))
+                users.Remove(user);
+            if (confirmed.Contains(alarm.User))
+                Alarms.Enqueue(alarm);
+            if (confirmed.Count == changes.Count)
+                Interlocked.Increment(ref _rounds);
+            await Task.Delay(confirmed is [] ? 10 * Rest : Rest);
+        }
+    }
+
+    private ReminderChange ChangeOf(string user) =>
+        _handles[user] is { } handle && Random.Shared.Next(2) == 0 ? new(new(user), handle, Looks: true) : new(Distant(user), Looks: true);
+
+    /// <returns>The users whose changes were confirmed.</returns>
+    private async Task<List<string>> ConfirmedAsync(IEnumerable<ReminderChange> asked)
+    {
+        var (changes, confirmed) = (asked.ToList(), new List<UserReminder>());
+        record.Add(changes.Select(change => change.Reminder), isConfirmed: false);
+        foreach (var ((reminder, _, looks), outcome) in changes.Zip(await SendAsync(changes)))
+        {
+            if (outcome.Error is { } error)
+            {
+                Assert.DoesNotContain(Refusal, error, StringComparison.Ordinal);
+                Errors.Enqueue(error);
+                continue;
+            }
+            if (looks && outcome.WasThere != _handles[reminder.User] is not null)
+                Assert.Fail($"The grain of {reminder.User} finds {(outcome.WasThere ? "a removed reminder" : "no reminder")}.");
+            _handles[reminder.User] = outcome.Handle;
+            confirmed.Add(reminder);
+        }
+        record.Add(confirmed, isConfirmed: true);
+        return confirmed.ConvertAll(reminder => reminder.User);
+    }
+
+    private async Task<IEnumerable<ReminderOutcome>> SendAsync(List<ReminderChange> changes)
+    {
+        string? silo = null;
+        await Eventually.IsAsync("a silo serves", () =>
+            Task.FromResult((silo = silos.Shuffle().FirstOrDefault(nodes.Serving.ContainsKey)) is not null)
+        );
+        try
+        {
+            using var answer = await nodes.Clients[silo!].PostAsJsonAsync("/reminders", changes);
+            return (await answer.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<ReminderOutcome[]>())!;
+        }
+        catch (HttpRequestException exception) when (!nodes.Serving.ContainsKey(silo!))
+        {
+            return changes.Select(_ => new ReminderOutcome(Error: exception.Message));
+        }
+    }
+
+    private UserReminder Distant(string user) => Due(user, (1 + Random.Shared.NextDouble()) * TimeSpan.FromDays(30));
+
+    /// <summary>Each change has a period of its own.</summary>
+    private UserReminder Due(string user, TimeSpan within) =>
+        new(user, DateTime.UtcNow + within, TimeSpan.FromDays(1, seconds: Interlocked.Increment(ref _changes)));
+}
