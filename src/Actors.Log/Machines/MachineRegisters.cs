@@ -1,5 +1,6 @@
 using Actors.Infrastructure;
 using Actors.Protocol.Log;
+using Actors.Protocol.Register;
 using Microsoft.Extensions.Logging;
 
 namespace Actors.Log.Machines;
@@ -42,6 +43,15 @@ internal sealed class MachineRegisters(IRegisters registers, string name, StateM
         var end = await EraseAsync(Log, cancellationToken).ConfigureAwait(false);
         await Comparison.TrimAsync(end, cancellationToken).ConfigureAwait(false);
         await EraseAsync(Log.Of(SnapshotsOf(name)), cancellationToken).ConfigureAwait(false);
+    }
+
+    /// <summary>Whether the machine was erased. No other trim takes the last slot of its snapshots.</summary>
+    /// <exception cref="RegisterException">There was no answer.</exception>
+    public async Task<bool> IsErasedAsync(CancellationToken cancellationToken)
+    {
+        var snapshots = Log.Of(SnapshotsOf(name));
+        return await snapshots.FindEndAsync(0, cancellationToken).ConfigureAwait(false) is > 0 and var end
+            && await snapshots.ReadAsync(end - 1, cancellationToken).ConfigureAwait(false) == TrimmedSlot.Proposal;
     }
 
     private static string SnapshotsOf(string name) => $"{name}/snapshots";

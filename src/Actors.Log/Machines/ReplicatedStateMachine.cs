@@ -259,6 +259,9 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
     /// <inheritdoc cref="MachineRegisters.EraseAsync(CancellationToken)"/>
     internal Task EraseAsync(CancellationToken cancellationToken) => _registers.EraseAsync(cancellationToken);
 
+    /// <inheritdoc cref="MachineRegisters.IsErasedAsync"/>
+    internal Task<bool> IsErasedAsync(CancellationToken cancellationToken) => _registers.IsErasedAsync(cancellationToken);
+
     private async Task<(MachineRun<TState, TResult> Run, AppliedEntry Applied)> AppendAsync(
         EntryId id,
         ReadOnlyMemory<byte> payload,

@@ -26,9 +26,9 @@ internal sealed class RangeSource(Func<int> bytesPerSecond, Scheduler scheduler)
         await node.Epochs.ReachAsync(epoch).ConfigureAwait(false);
         var inherits = await RequireVotingAsync(node, epoch, layout).ConfigureAwait(false);
         var range = node.Range(request);
-        var page = await _pages
-            .RunAsync(() => Task.FromResult(range.Read()), CancellationToken.None, () => range.Scanned)
-            .ConfigureAwait(false);
+        var page = request.IsLookup
+            ? range.Read()
+            : await _pages.RunAsync(() => Task.FromResult(range.Read()), CancellationToken.None, () => range.Scanned).ConfigureAwait(false);
         // The votes of a later epoch must not be counted by the quorums of this one.
         await RequireVotingAsync(node, epoch, layout).ConfigureAwait(false);
         return new(page, inherits);

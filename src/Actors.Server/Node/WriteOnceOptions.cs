@@ -39,8 +39,8 @@ public sealed class WriteOnceOptions
     /// <remarks>The wait begins when the silo is a member of the cluster. Zero is for silos that are started one after the other.</remarks>
     public TimeSpan StartTimeout { get; set; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>How many bytes a second all lists, exports and counts together read from this node's store, at least 65,536. A lower rate
-    /// leaves more of the machine to other callers. Default: 32 MiB.</summary>
+    /// <summary>How many bytes a second all lists, exports, counts and loads of reminders together read from this node's store, at least
+    /// 65,536. A lower rate leaves more of the machine to other callers. Default: 32 MiB.</summary>
     public int ListBytesPerSecond { get; set; } = 32 * 1024 * 1024;
 
     /// <summary>The pause between two passes of the sweep, which removes cleared and overwritten grain state from all nodes, 100 ms to 1

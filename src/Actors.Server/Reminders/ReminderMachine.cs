@@ -88,6 +88,8 @@ internal sealed class ReminderMachine : IAsyncDisposable
         await _machine.EraseAsync(cancellationToken).ConfigureAwait(false);
     }
 
+    public Task<bool> IsErasedAsync(CancellationToken cancellationToken) => _machine.IsErasedAsync(cancellationToken);
+
     public ValueTask DisposeAsync() => _machine.DisposeAsync();
 
     private static bool? DoneBy(ReminderResult result) => result.IsFrozen ? null : result.Done;

@@ -25,6 +25,10 @@ internal sealed class ReminderOwners(
     private readonly SiloRing _all = new(earlier.Count == 0 ? [] : silos, options);
     private readonly ConcurrentDictionary<GrainType, (SiloRing Ring, bool HasClass)> _types = new();
 
+    private IReadOnlyList<RunningSilo> Active => silos;
+
+    private bool HasEarlier => earlier.Count > 0;
+
     /// <summary>Null if no silo can tick them.</summary>
     public RunningSilo? OwnerOf(GrainId grain) =>
         _all.OwnerOf(grain.GetUniformHashCode()) is { } first && earlier.Contains(first.Address)
@@ -39,6 +43,14 @@ internal sealed class ReminderOwners(
 
     /// <summary>Whether a silo ticks the reminders of a grain.</summary>
     public bool Ticks(SiloAddress silo, GrainId grain) => silo.Equals(OwnerOf(grain)?.Address) && HasClass(grain.Type);
+
+    /// <summary>Whether a silo may tick reminders that it did not tick before. It does not if only other silos with the table have
+    /// joined.</summary>
+    public bool MayGiveMoreTo(SiloAddress silo, ReminderOwners before) =>
+        HasEarlier
+        || before.HasEarlier
+        || before.Active.Except(silos).Any()
+        || silos.Except(before.Active).Any(joined => joined.Address.Equals(silo) || !HasTable(joined));
 
     /// <summary>The reminders that a silo ticks. Only rows are read by parts of the ring, and no silo of 0.5 runs beside rows.</summary>
     public ReminderSelection ShareOf(SiloAddress silo) =>

@@ -1,6 +1,7 @@
 using Actors.GrainState.Versions;
 using Actors.Infrastructure;
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Admitting;
 using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 using Actors.Runtime;
@@ -21,8 +22,15 @@ internal delegate void RowTaker(string log, ReminderRow? row);
 /// <param name="registers">Have the rows.</param>
 /// <param name="logs">Confirm them.</param>
 /// <param name="names">Those of the service.</param>
+/// <param name="lane">Admits the reads of single grains, which the application makes.</param>
 /// <param name="logger">For rows that are no reminders.</param>
-internal sealed partial class ReminderRanges(ILogRegisters registers, GrainLogs logs, ReminderLogNames names, ILogger logger)
+internal sealed partial class ReminderRanges(
+    ILogRegisters registers,
+    GrainLogs logs,
+    ReminderLogNames names,
+    AdmissionLane lane,
+    ILogger logger
+)
 {
     /// <summary>A class with so few reminders is read in one page, instead of one for each part.</summary>
     private const int SmallClassRows = 256;
@@ -54,7 +62,9 @@ internal sealed partial class ReminderRanges(ILogRegisters registers, GrainLogs 
     {
         if (selection.Grain is { } grain)
         {
-            await ReadAsync(names.SectionOf(grain.Type), selection.PartsOf($"{grain.Type}"), take, cancellationToken).ConfigureAwait(false);
+            var (section, place) = (names.SectionOf(grain.Type), selection.PartsOf($"{grain.Type}"));
+            await lane.RunAsync(0, token => ReadAsync(section, place, take, token), CallPriority.Normal, cancellationToken)
+                .ConfigureAwait(false);
             return;
         }
         RegisterKey? after = null;

@@ -1,7 +1,6 @@
 using Actors.GrainState.Versions;
 using Actors.Infrastructure;
 using Actors.Protocol.Log;
-using Actors.Protocol.Node.Admitting;
 using Actors.Protocol.Register;
 using Orleans.Storage;
 

@@ -27,6 +27,10 @@ internal sealed class ReminderShare : IDisposable
     private readonly SiloAddress _own;
     private readonly Lazy<Task> _ready;
     private readonly ITimer _timer;
+
+    /// <summary>Delays the read after a silo has joined, whose own read should not queue behind those of all others. Meanwhile
+    /// <see cref="TickDelivery"/> drops the ticks that have moved.</summary>
+    private readonly ITimer _shrunk;
     private readonly CancellationTokenSource _stopping = new();
     private readonly ConcurrentQueue<string?> _written = new();
     private readonly Lock _lock = new();
@@ -45,6 +49,7 @@ internal sealed class ReminderShare : IDisposable
     {
         (_services, _silos, _own, _time) = (services, silos, own.SiloAddress, time);
         _timer = Detached.Timer(time, LookAtWritten, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        _shrunk = Detached.Timer(time, () => Notify(mayRest: true), Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         _notices = new(
             (silo, due) => services.GetRequiredService<SiloService<IReminderNoticeService>>().At(silo).OnChangedAsync(due),
             time
@@ -99,12 +104,14 @@ internal sealed class ReminderShare : IDisposable
     }
 
     /// <summary>This silo has set or removed a row.</summary>
-    /// <param name="row">The reminder that it has set, replaced or removed.</param>
+    /// <param name="grain">The reminder's grain.</param>
+    /// <param name="row">The reminder that it has set, replaced or removed; null if that is unknown.</param>
     /// <param name="isScheduled">Whether Orleans' service on this silo has made the change.</param>
-    public void OnChanged(ReminderRow row, bool isScheduled)
+    public void OnChanged(GrainId grain, ReminderRow? row, bool isScheduled)
     {
-        if (_owners.OwnerOf(row.Grain)?.Address is { } owner)
-            _notices.OnChanged(owner, row.NextTick(Calendar.GetUtcNow().UtcDateTime), isKnown: isScheduled && owner.Equals(_own));
+        var now = Calendar.GetUtcNow().UtcDateTime;
+        if (_owners.OwnerOf(grain)?.Address is { } owner)
+            _notices.OnChanged(owner, row?.NextTick(now) ?? now, isKnown: isScheduled && owner.Equals(_own));
     }
 
     /// <summary>A reminder was set or removed, and not by Orleans' service on this silo: by a copy, or at a silo that was its owner a
@@ -122,6 +129,7 @@ internal sealed class ReminderShare : IDisposable
         _stopping.Cancel();
         _notices.Stop();
         _timer.Dispose();
+        _shrunk.Dispose();
     }
 
     private void LookAtWritten()
@@ -148,9 +156,10 @@ internal sealed class ReminderShare : IDisposable
 
     private void Change(SiloView? view, SiloAddress? lacking)
     {
+        bool mayHaveGrown;
         lock (_lock)
         {
-            var before = _earlier;
+            var (before, owners) = (_earlier, _owners);
             _view = view ?? _view;
             _earlier = _view
                 .Silos.Where(static silo => silo.IsEarlier)
@@ -167,8 +176,12 @@ internal sealed class ReminderShare : IDisposable
                 _services.GetRequiredService<IOptions<ConsistentRingOptions>>().Value
             );
             _notices.OnSilos([.. _owners.Silos.Select(static silo => silo.Address)]);
+            mayHaveGrown = _owners.MayGiveMoreTo(_own, owners);
         }
-        Notify(mayRest: false);
+        if (mayHaveGrown)
+            Notify(mayRest: false);
+        else
+            _shrunk.Change(RestMax, Timeout.InfiniteTimeSpan);
     }
 
     private async Task AskAsync(SiloAddress silo)

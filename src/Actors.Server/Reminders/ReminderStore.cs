@@ -43,8 +43,9 @@ internal sealed class ReminderStore : IAsyncDisposable
         var callTime = services.GetRequiredService<IOptions<WriteOnceOptions>>().Value.CallTime;
         _registers = services.GetRequiredService<SiloRegisters>().Registers;
         (_names, _isOnlyShown, _share) = (ReminderLogNames.OfService(serviceId), isOnlyShown, share);
-        _rows = new(logs, _names, new(_registers.Gate, callTime, $"Reminders of '{serviceId}'"), callTime.Timeout);
-        _ranges = new(_registers, logs, _names, loggers.CreateLogger<ReminderRanges>());
+        var lane = new AdmissionLane(_registers.Gate, callTime, $"Reminders of '{serviceId}'");
+        _rows = new(logs, _names, lane, callTime.Timeout);
+        _ranges = new(_registers, logs, _names, lane, loggers.CreateLogger<ReminderRanges>());
         _machine = new(() =>
             new(services.GetRequiredService<IRegisters>(), serviceId, TableQuota.Of(services), isOnlyShown, loggers)
             {
@@ -105,36 +106,22 @@ internal sealed class ReminderStore : IAsyncDisposable
     /// <summary>Sets a reminder, and returns it as it is stored.</summary>
     /// <param name="row">The reminder.</param>
     /// <param name="isScheduled">Whether Orleans' service on this silo makes the change.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
-    public async Task<ReminderRow> SetAsync(ReminderRow row, bool isScheduled, CancellationToken cancellationToken)
+    /// <param name="token">Ends the wait.</param>
+    public async Task<ReminderRow> SetAsync(ReminderRow row, bool isScheduled, CancellationToken token)
     {
-        if (
-            await OnMachineAsync(machine => machine.SetAsync(row, isScheduled, cancellationToken), cancellationToken)
-                .ConfigureAwait(false) is
-            { } set
-        )
+        var set = await OnMachineAsync(machine => machine.SetAsync(row, isScheduled, token), token).ConfigureAwait(false);
+        if (set is not null)
             return set;
-        await CopyAsync(row.Grain, row.Name, cancellationToken).ConfigureAwait(false);
-        if (await _rows.SetAsync(row, cancellationToken).ConfigureAwait(false) is { } replaced)
-            _share()?.OnChanged(replaced, isScheduled);
-        _share()?.OnChanged(row, isScheduled);
+        await ChangeRowAsync(row.Grain, row.Name, () => _rows.SetAsync(row, token), isScheduled, token).ConfigureAwait(false);
+        _share()?.OnChanged(row.Grain, row, isScheduled);
         return row;
     }
 
     /// <summary>Removes a reminder if it has a version. If there is none, no registration that has failed can still take effect.</summary>
-    public async Task<bool> RemoveAsync(GrainId grain, string name, long? version, bool isScheduled, CancellationToken token)
-    {
-        if (
-            await OnMachineAsync(machine => machine.RemoveAsync(grain, name, version, isScheduled, token), token).ConfigureAwait(false) is
-            { } done
-        )
-            return done;
-        await CopyAsync(grain, name, token).ConfigureAwait(false);
-        if (await _rows.RemoveAsync(grain, name, version, token).ConfigureAwait(false) is not { } removed)
-            return false;
-        _share()?.OnChanged(removed, isScheduled);
-        return true;
-    }
+    public async Task<bool> RemoveAsync(GrainId grain, string name, long? version, bool isScheduled, CancellationToken token) =>
+        await OnMachineAsync(machine => machine.RemoveAsync(grain, name, version, isScheduled, token), token).ConfigureAwait(false)
+        ?? await ChangeRowAsync(grain, name, () => _rows.RemoveAsync(grain, name, version, token), isScheduled, token)
+            .ConfigureAwait(false);
 
     /// <summary>A removal that matches no version. A failed registration may have left a vote, which a read does not show.</summary>
     public Task SettleAsync(GrainId grain, string name, CancellationToken cancellationToken) =>
@@ -173,6 +160,7 @@ internal sealed class ReminderStore : IAsyncDisposable
             for (var at = 0; at < missing.Length; )
             {
                 var step = missing[at..Math.Min(missing.Length, at + stepMax())];
+                await ClusterRoom.RequireAsync(_registers).ConfigureAwait(false);
                 if (!await _rows.TryCopyAsync(step).WaitAsync(cancellationToken).ConfigureAwait(false))
                     return;
                 (at, done) = (at + step.Length, done + step.Length);
@@ -230,10 +218,41 @@ internal sealed class ReminderStore : IAsyncDisposable
         catch (Exception exception) when (_isCopied || exception.GetBaseException() is LogTrimmedException)
         {
             // The machine may have been erased meanwhile. If it has taken the command, repeating that on the row has the same result.
-            if (!await IsCopiedAsync(cancellationToken).ConfigureAwait(false))
+            if (await IsCopiedAsync(cancellationToken).ConfigureAwait(false))
+                return default;
+            if (!await _machine.Value.IsErasedAsync(cancellationToken).ConfigureAwait(false))
                 throw;
+            // The stages were lost with a majority of the nodes.
+            await _rows.ReachAsync(ReminderStages.Copied).WaitAsync(cancellationToken).ConfigureAwait(false);
+            _isCopied = true;
         }
         return default;
+    }
+
+    /// <summary>Makes a change that returns the reminder that it has replaced or removed, and tells that reminder's owner.</summary>
+    /// <returns>Whether there was such a reminder.</returns>
+    private async Task<bool> ChangeRowAsync(
+        GrainId grain,
+        string name,
+        Func<Task<ReminderRow?>> change,
+        bool isScheduled,
+        CancellationToken token
+    )
+    {
+        await CopyAsync(grain, name, token).ConfigureAwait(false);
+        try
+        {
+            if (await change().ConfigureAwait(false) is not { } before)
+                return false;
+            _share()?.OnChanged(grain, before, isScheduled);
+            return true;
+        }
+        catch (Exception exception) when (exception is not (ArgumentException or UnknownOutcomeException { IsOverloaded: true }))
+        {
+            // The change may have won, and Orleans takes it for failed.
+            _share()?.OnChanged(grain, row: null, isScheduled: false);
+            throw;
+        }
     }
 
     /// <summary>Gives one reminder its row. So the first version of each row is the machine's, and no copy can undo a later

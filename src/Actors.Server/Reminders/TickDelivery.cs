@@ -51,12 +51,22 @@ internal sealed class TickDelivery(
         && trace.Contains("Actors.Server.Reminders.TickDelivery.ReceiveAsync(", StringComparison.Ordinal)
         && trace.Contains("Orleans.Runtime.TaskRequest.", StringComparison.Ordinal);
 
-    public Task Invoke(IOutgoingGrainCallContext context) =>
-        context.Request.GetInterfaceType() != typeof(IRemindable) ? context.Invoke()
-        : table.FirstTicks.Find(context.TargetId, (string)context.Request.GetArgument(0)!) is { IsDelivered: false } first
-        && context.SourceId?.IsSystemTarget() == true
+    public Task Invoke(IOutgoingGrainCallContext context)
+    {
+        if (context.Request.GetInterfaceType() != typeof(IRemindable))
+            return context.Invoke();
+        if (context.SourceId?.IsSystemTarget() != true)
+            return SendLaterAsync(context);
+        // Orleans goes on ticking a reminder that has moved to another silo, until it has read the share again.
+        if (table.Share?.Ticks(context.TargetId) == false && context.SourceContext?.GrainInstance is IReminderService)
+        {
+            context.Response = Response.Completed;
+            return Task.CompletedTask;
+        }
+        return table.FirstTicks.Find(context.TargetId, (string)context.Request.GetArgument(0)!) is { IsDelivered: false } first
             ? SendFirstAsync(context, first, ((TickStatus)context.Request.GetArgument(1)!).Period)
-        : SendLaterAsync(context);
+            : SendLaterAsync(context);
+    }
 
     private async Task SendFirstAsync(IOutgoingGrainCallContext context, FirstTick first, TimeSpan period)
     {

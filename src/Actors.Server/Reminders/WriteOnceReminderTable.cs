@@ -175,7 +175,7 @@ internal sealed partial class WriteOnceReminderTable : IReminderTable, IAsyncDis
         try
         {
             var (rows, moment, hasAny) = (new List<ReminderRow>(), FirstTicks.NewMoment(), false);
-            await (Share?.ReadAsync(ReadAsync, cancellationToken) ?? ReadAsync(range));
+            await (Share?.ReadAsync(CollectAsync, cancellationToken) ?? CollectAsync(range));
             if (hasAny)
                 await AskDrillGateAsync(cancellationToken);
             // The share may have changed meanwhile.
@@ -186,7 +186,7 @@ internal sealed partial class WriteOnceReminderTable : IReminderTable, IAsyncDis
             FirstTicks.RemoveAll(tick => tick.SeenAt < moment && range.Has(tick.Grain));
             return new(entries);
 
-            Task ReadAsync(ReminderSelection selection) => Store.ReadAsync(selection, Take, cancellationToken);
+            Task CollectAsync(ReminderSelection selection) => Store.ReadAsync(selection, Take, cancellationToken);
 
             void Take(ReminderRow row)
             {

@@ -124,6 +124,22 @@ public sealed class ReminderConversionTests
             );
     }
 
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task Rows_stay_usable_if_a_recovery_has_lost_the_stages()
+    {
+        var (registers, recovered, entry) = (new MemoryRegisters(), new MemoryRegisters(), Entry("ada"));
+        await using var before = new MemoryTable(registers, FormatRange.Fifth);
+        entry.ETag = await before.Table.UpsertRow(entry);
+        await before.ConvertAsync();
+        foreach (var (key, winner) in registers.Decided.Where(each => each.Key.Value.StartsWith(Rows, StringComparison.Ordinal)))
+            recovered.TryDecide(key, winner);
+        foreach (var log in (SlotKey[])[new("reminders/default", 0), new("reminders/default/snapshots", 0)])
+            await recovered.TrimAsync(new(log.Log, registers.FloorOf(log)), Token);
+
+        await using var after = new MemoryTable(recovered, FormatRange.Fifth);
+        Assert.Equivalent(entry, Assert.Single((await after.Table.ReadRows(0, 0)).Reminders));
+    }
+
     /// <summary>The silos of the test share the registers of a real cluster, which purges.</summary>
     [Fact(Timeout = Hang.AfterMs)]
     public async Task A_removed_reminder_is_erased_after_the_conversion_and_no_slow_copier_or_reader_brings_it_back()

@@ -275,6 +275,7 @@ public abstract class ReminderTableTests : IAsyncDisposable
         protected override object? Invoke(MethodInfo? targetMethod, object?[]? args) =>
             targetMethod!.Name switch
             {
+                "get_SourceId" => null,
                 "get_TargetId" => GrainId.Create("test", "grain"),
                 "get_Request" => DispatchProxy.Create<IInvokable, TickRequest>(),
                 "set_Response" => null,

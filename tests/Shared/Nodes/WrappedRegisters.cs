@@ -9,6 +9,8 @@ internal sealed class WrappedRegisters(ILogRegisters real) : ILogRegisters
 {
     public Action<SystemKey>? OnKey { get; init; }
 
+    public Action? OnOutcome { get; init; }
+
     public Action? OnRead { get; init; }
 
     /// <summary>By default that of a wrapper without this member.</summary>
@@ -21,6 +23,7 @@ internal sealed class WrappedRegisters(ILogRegisters real) : ILogRegisters
         OnKey?.Invoke(key);
         var outcome = await real.ProposeSystemAsync(key, proposal, cancellationToken);
         Outcomes.Enqueue(outcome);
+        OnOutcome?.Invoke();
         return outcome;
     }
 

@@ -21,6 +21,10 @@ internal sealed record RangeRequest(RangeKind Kind, string Prefix, RegisterKey? 
     /// between two logs, and is the <see cref="StorePage.Upto"/> of the last page.</summary>
     public RegisterKey? Last { get; init; }
 
+    /// <summary>Whether it asks for the heads of the few logs whose names continue <see cref="After"/>, as a grain does for its reminders.
+    /// That is a call of the application, and does not queue behind lists.</summary>
+    public bool IsLookup => Kind is RangeKind.Heads && After is { } after && Last?.Value.AsSpan()[..^1].SequenceEqual(after.Value) == true;
+
     /// <summary>About how many times more disk space the range takes than its part before a key; null if the store cannot tell.</summary>
     public double? TimesLargerThan(RegisterKey key, IRegisterStore store) =>
         store.CompareRanges(After?.Value ?? Prefix, key.Value, Last?.Value ?? $"{Prefix}\U0010FFFF");

@@ -1,0 +1,105 @@
+using System.Collections.Concurrent;
+using Actors.GrainState.Versions;
+using Actors.Protocol.Register;
+using Actors.Server.Hosting;
+using Actors.Server.Node;
+using Actors.Server.Reminders;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
+
+namespace Actors.Server.Tests;
+
+/// <summary>No silo follows the rows, and yet each one ticks exactly its share.</summary>
+public sealed class ReminderShareTests : IAsyncDisposable
+{
+    private static readonly TimeSpan Second = TimeSpan.FromSeconds(1),
+        Hour = TimeSpan.FromHours(1);
+
+    private readonly NodeSet _nodes = new(1);
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    private IServiceProvider Node => _nodes.Services("n1");
+
+    private WriteOnceReminderTable Table => Node.GetRequiredService<WriteOnceReminderTable>();
+
+    public ValueTask DisposeAsync() => _nodes.DisposeAsync();
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_registration_that_fails_and_wins_ticks_without_a_refresh()
+    {
+        var fails = false;
+        await StartAsync(silo => silo.Services.AddSingleton(services => new GrainLogs(() => Failing(services), Hour, TimeProvider.System)));
+        var alarm = $"alarm-{Guid.NewGuid():N}";
+        fails = true;
+
+        await Assert.ThrowsAnyAsync<Exception>(() => AlarmOf(alarm).SetAsync(TimeSpan.Zero, Hour));
+
+        await Eventually.IsAsync("the alarm goes off", () => Task.FromResult(AlarmGrain.Rung(alarm) > 0));
+
+        WrappedRegisters Failing(IServiceProvider services) =>
+            new(services.GetRequiredService<RegisterHost>())
+            {
+                OnOutcome = () => ObjectDisposedException.ThrowIf(Interlocked.Exchange(ref fails, false), this),
+            };
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_silo_sends_no_tick_of_a_reminder_that_has_moved_to_a_new_silo()
+    {
+        var sent = new ConcurrentQueue<bool>();
+        await StartAsync(silo => silo.AddOutgoingGrainCallFilter(WatchAsync));
+        var alarms = Enumerable.Range(0, 40).Select(_ => $"alarm-{Guid.NewGuid():N}").ToList();
+        await Task.WhenAll(alarms.Select(alarm => AlarmOf(alarm).SetAsync(TimeSpan.Zero, Second)));
+
+        await _nodes.StartGuestAsync("guest", silo => WithReminders(silo.UseWriteOnce(o => o.Acceptors = 1)));
+        await Eventually.IsAsync("some have moved", () =>
+            Task.FromResult(alarms.Exists(alarm => !Table.Share!.Ticks(AlarmOf(alarm).GetGrainId())))
+        );
+        sent.Clear();
+        var before = alarms.ToDictionary(alarm => alarm, AlarmGrain.Rung);
+        await Eventually.IsAsync("all go off", () =>
+            Task.FromResult(alarms.TrueForAll(alarm => AlarmGrain.Rung(alarm) > before[alarm] + 2))
+        );
+
+        Assert.Equal([true], sent.Distinct());
+
+        Task WatchAsync(IOutgoingGrainCallContext call)
+        {
+            if (call.Request.GetInterfaceType() == typeof(IRemindable))
+                sent.Enqueue(Table.Share!.Ticks(call.TargetId));
+            return call.Invoke();
+        }
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task The_reminders_of_one_grain_do_not_wait_for_lists()
+    {
+        await StartAsync(_ => { });
+        var entry = MemoryTable.Entry("ada");
+        await Table.UpsertRow(entry);
+        Node.GetRequiredService<IOptions<WriteOnceOptions>>().Value.ListBytesPerSecond = 1;
+        await Table.ReadRows(0, 0, Token);
+        var listing = Table.ReadRows(0, 0, Token);
+
+        Assert.Single((await Table.ReadRows(entry.GrainId, Token)).Reminders);
+        Assert.False(listing.IsCompleted);
+    }
+
+    private static ISiloBuilder WithReminders(ISiloBuilder silo) =>
+        silo.UseWriteOnceReminders()
+            .Configure<ReminderOptions>(o =>
+                (o.MinimumReminderPeriod, o.RefreshReminderListPeriod, o.ReminderLoadingWindow) = (Second, Hour, Hour)
+            );
+
+    private IAlarmGrain AlarmOf(string key) => Node.GetRequiredService<IGrainFactory>().GetGrain<IAlarmGrain>(key);
+
+    private async Task StartAsync(Action<ISiloBuilder> configure)
+    {
+        await _nodes.StartAsync(
+            (silo, node) => configure(WithReminders(silo.UseWriteOnce(o => _nodes.Fill(o, node)).UseWriteOnce(o => o.Acceptors = 1)))
+        );
+        var erased = new SlotKey(ReminderLogNames.OfService("default").Stages, ReminderStages.Erased).Key;
+        await Node.GetRequiredService<IRegisters>().WaitAsync(erased, Token);
+    }
+}
