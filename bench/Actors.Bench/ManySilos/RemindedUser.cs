@@ -37,17 +37,22 @@ public sealed class RemindedUser : Grain, IRemindedUser, IRemindable
 
     /// <summary>Stores the reminders of the first users through the tables of all silos, without grains.</summary>
     internal static Task FillAsync(IServiceProvider[] silos, int users, CancellationToken token) =>
-        Parallel.ForAsync(0, users, new ParallelOptions { MaxDegreeOfParallelism = Fillers, CancellationToken = token }, async (user, _) =>
-        {
-            for (var attempt = 1; ; attempt++)
-                try
-                {
-                    await silos[user % silos.Length].GetRequiredService<IReminderTable>().UpsertRow(EntryOf(user));
-                    return;
-                }
-                catch (RegisterException) when (attempt < 10)
-                {
-                    // The fill overloads the servers.
-                }
-        });
+        Parallel.ForAsync(
+            0,
+            users,
+            new ParallelOptions { MaxDegreeOfParallelism = Fillers, CancellationToken = token },
+            async (user, cancellationToken) =>
+            {
+                for (var attempt = 1; ; attempt++)
+                    try
+                    {
+                        await silos[user % silos.Length].GetRequiredService<IReminderTable>().UpsertRow(EntryOf(user), cancellationToken);
+                        return;
+                    }
+                    catch (RegisterException) when (attempt < 10)
+                    {
+                        // The fill overloads the servers.
+                    }
+            }
+        );
 }
