@@ -71,6 +71,13 @@ public sealed class StorageComparisonTests
     }
 
     [Fact]
+    public void A_single_number_of_guests_is_not_compared_with_itself() =>
+        Assert.DoesNotContain(
+            "reached",
+            Text(SilosComparison.Of(SilosPlan.Whole with { Guests = [30] }), [new(1, "30 guests", "reminders", 0, 1000)])
+        );
+
+    [Fact]
     public void A_table_of_which_nothing_was_measured_is_left_out() =>
         Assert.Single(Report.Numbers(StorageComparison.Comparison, [new(1, "write-once", "write", 1, 900)]));
 

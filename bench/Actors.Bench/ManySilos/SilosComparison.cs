@@ -18,7 +18,7 @@ internal static class SilosComparison
     {
         var (few, many) = (plan.Guests[0], plan.Guests[^1]);
         string[] fewer = [.. plan.Guests.SkipLast(1).Select(guests => NameOf(Own, guests))];
-        return new("silos", NameOf(Own, many), fewer, [.. Scaling(NameOf(Own, many), NameOf(Own, few))])
+        return new("silos", NameOf(Own, many), fewer, [.. Scaling(NameOf(Own, many), fewer.FirstOrDefault("fewer guests"))])
         {
             Further =
             [
@@ -38,6 +38,7 @@ internal static class SilosComparison
     /// <summary>The loads that the other systems get with many guests. An earlier release takes long for the others.</summary>
     public static bool IsCompared(GuestLoad load) => load.Operation is Operation.MapChange or Operation.Reminder;
 
+    /// <param name="few">The smallest cluster. If it was not measured, the targets that need it get no verdict.</param>
     private static IEnumerable<Metric> Scaling(string many, string few)
     {
         foreach (var load in GuestLoad.All)
