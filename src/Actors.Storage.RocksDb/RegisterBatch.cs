@@ -7,7 +7,7 @@ using Actors.Protocol.Register;
 namespace Actors.Storage.RocksDb;
 
 /// <summary>Turns changes of registers and logs into one write. All changes of a state meet in its <see cref="StateRow"/>.</summary>
-/// <remarks>It reads the rows that it rewrites, so its user holds <see cref="RegisterDatabase.Changing"/> until the write.</remarks>
+/// <remarks>It reads the rows that it rewrites, so its user holds <see cref="RegisterDatabase.Changing"/> until its disposal.</remarks>
 /// <param name="buffers">Memory that the batches of one thread share.</param>
 internal sealed class RegisterBatch(RegisterDatabase database, SlotSweep sweep, RegisterBatch.Buffers buffers) : IDisposable
 {
@@ -20,6 +20,7 @@ internal sealed class RegisterBatch(RegisterDatabase database, SlotSweep sweep, 
     // Only in a fill, whose keys ascend.
     private RecordCursor? _storedFloors,
         _storedRows;
+    private bool _isWritten;
 
     /// <summary>The records so far. The caller may add those of another family.</summary>
     public WriteBatch Records { get; } = new();
@@ -89,27 +90,20 @@ internal sealed class RegisterBatch(RegisterDatabase database, SlotSweep sweep, 
     /// <exception cref="IOException">It is unknown what is on disk.</exception>
     public void Write(bool durable)
     {
-        try
-        {
-            foreach (var (log, change) in _states)
-                Rewrite(log, change, buffers.Row);
-            if (_unswept.Count > 0)
-                sweep.Write(_unswept, Records, durable);
-            else if (IsFill)
-                database.WriteUnlogged(Records);
-            else if (Records.Count > 0 || durable)
-                database.Write(Records, durable);
-            database.BusyRows.OnWritten();
-        }
-        catch
-        {
-            database.BusyRows.Clear();
-            throw;
-        }
+        foreach (var (log, change) in _states)
+            Rewrite(log, change, buffers.Row);
+        if (_unswept.Count > 0)
+            sweep.Write(_unswept, Records, durable);
+        else if (IsFill)
+            database.WriteUnlogged(Records);
+        else if (Records.Count > 0 || durable)
+            database.Write(Records, durable);
+        _isWritten = true;
     }
 
     public void Dispose()
     {
+        database.Rows.EndWrite(_isWritten);
         _storedFloors?.Dispose();
         _storedRows?.Dispose();
         Records.Dispose();
@@ -166,7 +160,7 @@ internal sealed class RegisterBatch(RegisterDatabase database, SlotSweep sweep, 
         if (row.IsEmpty && change.Registers.Exists(each => each.State is null) && !HasOtherSlots(log, change))
             DeleteRow(log);
         else if (row.IsChanged)
-            PutRow(log, row, staysBusy: wasBusy && row.IsBusy);
+            PutRow(log, row);
     }
 
     /// <summary>Whether a state without a row stays so. Keeps the count of <see cref="RegisterDatabase.BareFloors"/>.</summary>
@@ -177,23 +171,26 @@ internal sealed class RegisterBatch(RegisterDatabase database, SlotSweep sweep, 
         return isBare;
     }
 
-    private void PutRow(string log, StateRowBuilder row, bool staysBusy)
+    private void PutRow(string log, StateRowBuilder row)
     {
         var name = StateRow.KeyOf(log, stackalloc byte[StateRow.KeyBytesMax]);
         var record = row.Seal(name);
         Records.Put(name, record);
         if (row.HasDropped)
             Records.NoteDeletion(name);
-        if (staysBusy)
-            database.BusyRows.Stage(log, record);
+        database.CountRowWrite();
+        if (IsFill)
+            database.Rows.Forget(name);
         else
-            database.BusyRows.Remove(log);
+            database.Rows.Stage(name, record);
     }
 
     private void DeleteRow(string log)
     {
-        Records.Delete(StateRow.KeyOf(log, stackalloc byte[StateRow.KeyBytesMax]));
-        database.BusyRows.Remove(log);
+        var name = StateRow.KeyOf(log, stackalloc byte[StateRow.KeyBytesMax]);
+        Records.Delete(name);
+        database.CountRowWrite();
+        database.Rows.Forget(name);
     }
 
     /// <summary>Begins a row with what the log has from before the rows. A few small slots move into it.</summary>

@@ -24,6 +24,9 @@ internal sealed partial class RegisterDatabase
     /// <inheritdoc cref="IRegisterStore.ReadCached"/>
     internal AcceptorState? ReadCached(RegisterKey key) => Read(key, null, isCacheOnly: true);
 
+    /// <inheritdoc cref="IRegisterStore.Holds"/>
+    internal bool Holds(RegisterKey key) => HoldsInline(key) || Read(key).Held is not null;
+
     /// <summary>The record under the key of a register, whatever a row says.</summary>
     /// <exception cref="StoreException">The record cannot be read.</exception>
     internal AcceptorState ReadOwn(RegisterKey key) => ReadOwn(key, null, isCacheOnly: false)!;
@@ -59,7 +62,7 @@ internal sealed partial class RegisterDatabase
     internal bool TryLoadRow(string log, StateRowBuilder next)
     {
         var name = StateRow.KeyOf(log, stackalloc byte[StateRow.KeyBytesMax]);
-        TryGetRow(log, name, null, isCacheOnly: false, out var found);
+        TryGetRow(name, null, isCacheOnly: false, out var found);
         using var record = found;
         try
         {
@@ -148,7 +151,7 @@ internal sealed partial class RegisterDatabase
         state = null;
         PurgeList.TrySplitState(key, out var log, out var wanted);
         var name = StateRow.KeyOf(log, stackalloc byte[StateRow.KeyBytesMax]);
-        if (!TryGetRow(log, name, frozen, isCacheOnly, out var record))
+        if (!TryGetRow(name, frozen, isCacheOnly, out var record))
             return true;
         using (record)
             try
@@ -171,12 +174,33 @@ internal sealed partial class RegisterDatabase
             }
     }
 
+    /// <summary>Whether a cached row shows a proposal for a slot. Decodes no value.</summary>
+    private bool HoldsInline(RegisterKey key)
+    {
+        if (!PurgeList.TrySplitState(key, out var log, out var wanted))
+            return false;
+        var name = StateRow.KeyOf(log, stackalloc byte[StateRow.KeyBytesMax]);
+        if (!Rows.TryFind(name, out var record, out _) || record.IsEmpty)
+            return false;
+        try
+        {
+            for (var row = new StateRow(name, record); row.TryRead(out var slot, out var inline); )
+                if (slot == wanted)
+                    return !PaxosCodec.HeldIn(inline).IsEmpty;
+            return false;
+        }
+        catch (InvalidDataException damage)
+        {
+            throw FailDamaged(name, damage);
+        }
+    }
+
     /// <returns>False if the log has no row. The slot is null if only the cache may answer, and lacks a block.</returns>
     private bool TryFindInRow(SlotKey floor, bool isCacheOnly, out LastSlot? last)
     {
         last = null;
         var name = StateRow.KeyOf(floor.Log, stackalloc byte[StateRow.KeyBytesMax]);
-        if (!TryGetRow(floor.Log, name, null, isCacheOnly, out var record))
+        if (!TryGetRow(name, null, isCacheOnly, out var record))
             return true;
         using (record)
             try
@@ -199,30 +223,28 @@ internal sealed partial class RegisterDatabase
     }
 
     /// <inheritdoc cref="TryGet" path="/returns"/>
-    private bool TryGetRow(
-        scoped ReadOnlySpan<char> log,
-        scoped ReadOnlySpan<byte> key,
-        Snapshot? frozen,
-        bool isCacheOnly,
-        out PinnedRecord record
-    )
+    private bool TryGetRow(scoped ReadOnlySpan<byte> key, Snapshot? frozen, bool isCacheOnly, out PinnedRecord record)
     {
         record = default;
         if (!HasRows || frozen is not null)
             return !HasRows || TryGet(key, frozen, isCacheOnly, out record);
-        var (last, version) = (LastRow.Own, Volatile.Read(ref _version));
-        record = new(last.Find(version, key) is [_, ..] copy ? copy : BusyRows.Find(log));
-        if (record.Exists)
+        if (Rows.TryFind(key, out var copy, out var missedAt))
+        {
+            record = new(copy);
             return true;
+        }
         if (!TryGet(key, null, isCacheOnly, out record))
             return false;
-        last.Keep(version, key, record.Bytes);
+        // The cache would take an empty record, which is damaged, for an absent row.
+        if (!record.Exists || !record.Bytes.IsEmpty)
+            Rows.Keep(key, record.Bytes, missedAt);
         return true;
     }
 
     /// <returns>False if only the cache may answer, and lacks a block.</returns>
     private bool TryGet(scoped ReadOnlySpan<byte> key, Snapshot? frozen, bool isCacheOnly, out PinnedRecord record)
     {
+        Interlocked.Increment(ref _gets);
         if (isCacheOnly)
             return _database.TryGetCached(key, out record);
         record = Get(key, _database.Registers, frozen);

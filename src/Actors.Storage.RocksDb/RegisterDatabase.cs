@@ -18,10 +18,11 @@ internal sealed partial class RegisterDatabase : IDisposable
         _log;
     private bool _isBegun,
         _isLogged = true;
-    private long _version = LastRow.NextVersion();
+    private long _gets,
+        _rowWrites;
 
-    private RegisterDatabase(Database database, StoreDirectory directory) =>
-        (_database, _directory, _log, IsNew) = (database, directory, database.CurrentLog(), directory.IsCreating);
+    private RegisterDatabase(Database database, StoreDirectory directory, RowCache rows) =>
+        (_database, _directory, _log, IsNew, Rows) = (database, directory, database.CurrentLog(), directory.IsCreating, rows);
 
     /// <summary>Opens the database. All that is read afterwards is on disk, because RocksDB first moves the write-ahead log
     /// to a synced table.</summary>
@@ -39,7 +40,7 @@ internal sealed partial class RegisterDatabase : IDisposable
                 directory.Database,
                 (DatabaseSettings.Registers(options), DatabaseSettings.Plain())
             );
-            return new RegisterDatabase(database, directory);
+            return new RegisterDatabase(database, directory, new(options.RowCacheBytes));
         }
         // On Windows a tool of RocksDB holds the log too, and not only the file LOCK.
         catch (IOException exception)
@@ -65,7 +66,9 @@ internal sealed partial class RegisterDatabase : IDisposable
 
     internal Deletions Deletions { get; } = new();
 
-    internal BusyRows BusyRows { get; } = new();
+    internal RowCache Rows { get; }
+
+    internal StoreCounts Counts => new(Volatile.Read(ref _gets), Volatile.Read(ref _rowWrites));
 
     internal ReadLatency Latency { get; } = new();
 
@@ -91,6 +94,8 @@ internal sealed partial class RegisterDatabase : IDisposable
     /// <summary>While rows are deferred, at most so many states lack a row, and each has only a floor. Null at other times. Guarded by
     /// <see cref="Changing"/>: see <see cref="RowConversion.Defer"/>.</summary>
     internal long? BareFloors { get; set; }
+
+    internal void CountRowWrite() => Interlocked.Increment(ref _rowWrites);
 
     /// <exception cref="StoreException">The record is damaged.</exception>
     internal long ReadSequence() => GetMeta(StoreSequence.Key) is { } record ? StoreSequence.FromRecord(record, _directory.Path) : 0;
@@ -175,7 +180,6 @@ internal sealed partial class RegisterDatabase : IDisposable
                     _database.Write(batch, durable);
                 else
                     _database.WriteUnlogged(batch);
-                Volatile.Write(ref _version, LastRow.NextVersion());
                 durable |= isLogged && BeginLog(isSynced: durable);
             }
             catch (Exception exception)
@@ -307,3 +311,8 @@ internal sealed partial class RegisterDatabase : IDisposable
             throw FailUnreadable(new IOException(error));
     }
 }
+
+/// <summary>What a database has done since its opening.</summary>
+/// <param name="Gets">How often RocksDB was asked for one record of the registers.</param>
+/// <param name="RowWrites">How often a <see cref="StateRow"/> was written or deleted.</param>
+internal readonly record struct StoreCounts(long Gets, long RowWrites);

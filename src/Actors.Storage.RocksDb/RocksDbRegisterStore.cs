@@ -78,6 +78,8 @@ public sealed class RocksDbRegisterStore : IRegisterStore
 
     internal string Statistics => _database!.Statistics;
 
+    internal StoreCounts Counts => Volatile.Read(ref _database)?.Counts ?? default;
+
     /// <summary>Opens the store in <paramref name="directory"/>. A missing or empty directory becomes a new store.</summary>
     /// <param name="directory">A directory on a local disk, used by nothing else.</param>
     /// <param name="node">The name of the node, 1 to 512 bytes of UTF-8. The store belongs to it permanently.</param>
@@ -124,6 +126,8 @@ public sealed class RocksDbRegisterStore : IRegisterStore
         Read((after, bytesMax, end), static (database, page) => database.ReadPage(page.after, page.bytesMax, end: page.end));
 
     LastSlot? IRegisterStore.FindLastSlot(SlotKey floor) => Read(floor, static (database, floor) => database.FindLastSlot(floor));
+
+    bool IRegisterStore.Holds(RegisterKey key) => Read(key, static (database, key) => database.Holds(key));
 
     bool IRegisterStore.ReadsSlowly => Volatile.Read(ref _database)?.Latency.IsHigh == true;
 

@@ -1,8 +1,8 @@
 namespace Actors.Storage.RocksDb;
 
 /// <summary>How much memory and how many files a <see cref="RocksDbRegisterStore"/> may use. Memory is at most about
-/// <see cref="BlockCacheBytes"/> + 3 × <see cref="WriteBufferBytes"/>, and 2 to 3 bytes for each register.</summary>
-/// <remarks>By default, cache and buffers together take at most an eighth of the memory that .NET may use.</remarks>
+/// 1.5 × <see cref="BlockCacheBytes"/> + 3 × <see cref="WriteBufferBytes"/>, and 2 to 3 bytes for each register.</summary>
+/// <remarks>By default, caches and buffers together take at most a sixth of the memory that .NET may use.</remarks>
 public sealed record RocksDbStoreOptions
 {
     private const long MiB = 1024 * 1024,
@@ -13,7 +13,8 @@ public sealed record RocksDbStoreOptions
     private static readonly long Memory = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
 
     /// <summary>The cache for registers that were read, 1 MiB to 64 GiB. Default: a twentieth of the memory.</summary>
-    /// <remarks>The cache grows with its use, and drops the blocks of deleted files. So a small store takes less.</remarks>
+    /// <remarks>The cache grows with its use, and drops the blocks of deleted files. So a small store takes less. A second cache,
+    /// for the rows of grain states, takes up to half as much again, and at most 256 MiB.</remarks>
     public long BlockCacheBytes { get; init; } = CacheFor(Memory);
 
     /// <summary>A buffer that gathers writes for a sorted file, 1 MiB to 1 GiB. Default: 32 MiB, or less in a small container.</summary>
@@ -33,6 +34,9 @@ public sealed record RocksDbStoreOptions
     /// <remarks>Damage closes the store, even while other nodes are down. In a silo, set this option to false: the node then verifies the
     /// store in its turn.</remarks>
     public bool VerifyOnOpen { get; init; } = true;
+
+    /// <summary>The least <see cref="BlockCacheBytes"/> leaves room for one row.</summary>
+    internal long RowCacheBytes => Math.Min((BlockCacheBytes - MiB) / 2, 256 * MiB);
 
     internal bool CollectStatistics { get; init; }
 

@@ -116,7 +116,7 @@ public sealed class StateRowTests : IDisposable
     }
 
     [Fact]
-    public void A_row_that_a_thread_has_just_read_hides_neither_a_write_nor_another_store()
+    public void A_cached_row_hides_neither_a_write_nor_another_store()
     {
         using var directory = new TempStore();
         using var other = directory.Open();
@@ -232,7 +232,7 @@ public sealed class StateRowTests : IDisposable
             var (slot, bytes) = (new SlotKey(log, Math.Max(0, last - random.Next(4))), random.Next(300));
             var end = Encoding.UTF8.GetBytes(new SlotKey(log, slot.Slot + random.Next(3)).Key.Value);
             Assert.Equal((plain.Read(slot.Key), plain.Read(slot.FloorKey)), (Store.Read(slot.Key), Store.Read(slot.FloorKey)));
-            Assert.Equal(plain.FindLastSlot(slot), Store.FindLastSlot(slot));
+            Assert.Equal((plain.FindLastSlot(slot), plain.Holds(slot.Key)), (Store.FindLastSlot(slot), Store.Holds(slot.Key)));
             var (expected, page) = (plain.ReadPage(slot.Key, bytes), Store.ReadPage(slot.Key, bytes));
             Assert.Equal(expected.Registers, page.Registers);
             Assert.Equal(expected.Upto, page.Upto);

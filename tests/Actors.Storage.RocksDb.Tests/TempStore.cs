@@ -11,8 +11,13 @@ internal sealed class TempStore : IDisposable
 
     internal string Log => Directory.GetFiles(Database, "*.log").Max()!;
 
-    internal RocksDbRegisterStore Open(string node = "node-1", RocksDbStoreOptions? options = null) =>
-        RocksDbRegisterStore.Open(Path, node, options);
+    /// <summary>Unless the options size the caches, only a few rows are cached.</summary>
+    internal RocksDbRegisterStore Open(string node = "node-1", RocksDbStoreOptions? options = null)
+    {
+        options ??= new();
+        var isSized = options.BlockCacheBytes != new RocksDbStoreOptions().BlockCacheBytes;
+        return RocksDbRegisterStore.Open(Path, node, isSized ? options : options with { BlockCacheBytes = (1 << 20) + 4096 });
+    }
 
     /// <summary>The store as it is now, as a crash would leave it.</summary>
     internal TempStore Copy()

@@ -27,6 +27,8 @@ internal sealed class MeasuredStore(IRegisterStore store, TimeProvider time, Act
 
     LastSlot? IRegisterStore.FindLastSlot(SlotKey floor) => store.FindLastSlot(floor);
 
+    bool IRegisterStore.Holds(RegisterKey key) => store.Holds(key);
+
     bool IRegisterStore.ReadsSlowly => store.ReadsSlowly;
 
     AcceptorState? IRegisterStore.ReadCached(RegisterKey key) => store.ReadCached(key);

@@ -24,6 +24,9 @@ public sealed class ErasureTests : IAsyncDisposable
 
     private static readonly GrainStateId Ada = new(GrainId.Create("erased", "ada-the-customer"), "notes");
 
+    /// <summary>The cache has room for a few rows.</summary>
+    private static readonly RocksDbStoreOptions Uncompressed = new() { Compress = false, BlockCacheBytes = (1 << 20) + 4096 };
+
     private readonly NodeSet _nodes = new();
     private readonly LogLines _log = new();
     private string? _almostFull;
@@ -196,7 +199,7 @@ public sealed class ErasureTests : IAsyncDisposable
             // Only the command sweeps.
             builder.Services.Configure<WriteOnceOptions>(o => o.SweepInterval = TimeSpan.FromDays(1));
             builder.Services.AddSingleton<RegisterStoreFactory>(name =>
-                RocksDbRegisterStore.Open(NodeDirectory.RegistersOf(_nodes.DataOf(name)), name, new() { Compress = false })
+                RocksDbRegisterStore.Open(NodeDirectory.RegistersOf(_nodes.DataOf(name)), name, Uncompressed)
             );
         });
 

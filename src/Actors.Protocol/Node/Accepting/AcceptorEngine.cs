@@ -238,7 +238,7 @@ internal sealed class AcceptorEngine
             if (step.Next is not { } next)
                 continue;
             _touched[key] = next;
-            if (message is Accept { Trims: true } && SlotKey.StateSlotBefore(key) is { } version && Current(version.Key).Held is not null)
+            if (message is Accept { Trims: true } && SlotKey.StateSlotBefore(key) is { } version && Holds(version.Key))
                 trims.Add(version);
             if (isAwaited || !IsKept(key, state, next))
                 _changes[key] = next;
@@ -281,6 +281,8 @@ internal sealed class AcceptorEngine
     }
 
     private AcceptorState Current(RegisterKey key) => _touched.GetValueOrDefault(key) ?? _memory.Read(key);
+
+    private bool Holds(RegisterKey key) => _touched.TryGetValue(key, out var state) ? state.Held is not null : _memory.Holds(key);
 
     /// <summary>Comes first in a batch, so that all its messages meet one generation.</summary>
     private void ApplyLists(IReadOnlyList<RegisterMessage> messages)

@@ -14,6 +14,7 @@ internal sealed class AcceptorMemory(IRegisterStore store)
 
     private const int UndecidedMax = 256,
         LargeBytesMin = 1024,
+        InlineBytesMax = 4 * 1024,
         FloorsMax = 32 * 1024;
 
     /// <summary>Some of the registers with a vote for a large value and no known decision, as they are. The decision mostly follows at
@@ -66,6 +67,9 @@ internal sealed class AcceptorMemory(IRegisterStore store)
             ? TrimmedSlot.State
             : Remembered(key, expected) ?? (_probed.Count > 0 && _probed.Remove(key, out var probed) ? probed : store.Read(key));
 
+    /// <summary>Whether a slot above the floor of its log has a proposal. The store has each proposal that is remembered.</summary>
+    public bool Holds(RegisterKey slot) => _undecided.ContainsKey(slot) || store.Holds(slot);
+
     /// <summary>Whether <see cref="Read"/> and a write would read no file.</summary>
     public bool IsCached(RegisterKey key)
     {
@@ -115,8 +119,11 @@ internal sealed class AcceptorMemory(IRegisterStore store)
     {
         foreach (var (key, state) in registers)
         {
-            _recent.Set(key, state);
             _undecided.Remove(key);
+            // Under load, no hint follows a vote for the owner of a state, and the store caches its row.
+            if (IsOwnersVote(key, state) && !_recent.Has(key))
+                continue;
+            _recent.Set(key, state);
             if (state is not { Chosen: null, ValueBytes: >= LargeBytesMin })
                 continue;
             if (_undecided.Count == UndecidedMax)
@@ -200,6 +207,9 @@ internal sealed class AcceptorMemory(IRegisterStore store)
             Keep(static store => store.Sync());
         _isUnsynced = false;
     }
+
+    private static bool IsOwnersVote(RegisterKey key, AcceptorState state) =>
+        state is { Chosen: null, ValueBytes: <= InlineBytesMax } && state.Accepted?.Ballot == Ballot.Owner && PurgeList.Covers(key);
 
     private AcceptorState? Remembered(RegisterKey key, Proposal? expected = null) =>
         _undecided.GetValueOrDefault(key) ?? _recent.Get(key, expected);

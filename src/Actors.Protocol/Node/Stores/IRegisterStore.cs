@@ -124,6 +124,10 @@ public interface IRegisterStore : IDisposable
     /// <exception cref="StoreException">The store is unreadable or damaged.</exception>
     internal LastSlot? FindLastSlot(SlotKey floor) => null;
 
+    /// <summary>Whether a proposal is accepted or chosen in a register. A store need not decode the value.</summary>
+    /// <exception cref="StoreException">The record is unreadable or damaged.</exception>
+    internal bool Holds(RegisterKey key) => Read(key).Held is not null;
+
     /// <summary>Whether reads that miss the store's cache wait for a disk at present. Any thread may read it at any time.</summary>
     internal bool ReadsSlowly => false;
 
