@@ -7,7 +7,7 @@ namespace Actors.GrainState.Versions;
 /// <summary>Makes the nodes forget the old slots of a grain's log, for one writer. A trim that is lost costs only space: a later one
 /// includes its slots, and so does the sweep.</summary>
 /// <param name="slots">Those of the log, as this writer reaches them.</param>
-internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
+internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time, WaitingTrims waiting)
 {
     /// <summary>The number of slots between two trims that go to all nodes.</summary>
     public const int Every = 16;
@@ -34,7 +34,7 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
     private long _writtenAt;
     private bool _waits;
 
-    // After this time without a write, the writer trims: a few of its recent gaps, and so less than a minute.
+    // After this time without a write, the writer trims, unless many others wait: a few of its recent gaps, and so less than a minute.
     private TimeSpan _pause = Interval;
 
     /// <summary>The writer has won a slot with a version of a state. Parts are forgotten with their version.</summary>
@@ -65,7 +65,7 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
             var gap = time.GetElapsedTime(_writtenAt, now);
             _pause = hasRidden && gap < GapMax ? new(Math.Max(Interval.Ticks, Math.Max(4 * gap.Ticks, _pause.Ticks / 2))) : Interval;
             var mayWait = hasRidden
-                ? gap < GapMax
+                ? gap < GapMax || gap < 2 * waiting.Pause
                 : !isDue && bytes <= SmallBytesMax && _trimmedAt is { } at && time.GetElapsedTime(at, now) < Interval;
             (_latest, _needed, _writtenAt) = (latest, needed, now);
             if (hasRidden)
@@ -142,9 +142,17 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
     /// <summary>Waits until the writes pause. Until then they trim by themselves, which takes a guest no read.</summary>
     private async Task TrimLaterAsync(TimeSpan pause)
     {
-        await Detached.FromCaller();
-        for (TimeSpan? wait = pause; wait is not null; wait = WaitForPause())
-            await Task.Delay(wait.Value, time).ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        waiting.Enter();
+        try
+        {
+            await Detached.FromCaller();
+            for (TimeSpan? wait = pause; wait is not null; wait = WaitForPause())
+                await Task.Delay(wait.Value, time).ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        }
+        finally
+        {
+            waiting.Leave();
+        }
         await TrimRestAsync().ConfigureAwait(false);
     }
 
@@ -153,7 +161,7 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
     {
         lock (_lock)
         {
-            var left = _pause - time.GetElapsedTime(_writtenAt);
+            var left = (_pause > waiting.Pause ? _pause : waiting.Pause) - time.GetElapsedTime(_writtenAt);
             _waits = left > TimeSpan.Zero;
             return _waits ? TimeSpan.FromMilliseconds(Math.Ceiling(left.TotalMilliseconds)) : null;
         }

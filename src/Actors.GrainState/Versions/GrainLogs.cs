@@ -7,6 +7,8 @@ namespace Actors.GrainState.Versions;
 /// <param name="timeout">How long a call asks before its outcome is unknown.</param>
 internal sealed class GrainLogs(Func<IRegisters> registers, TimeSpan timeout, TimeProvider time, StateAdmission? admission = null)
 {
+    private readonly WaitingTrims _waiting = new();
+
     /// <inheritdoc cref="Infrastructure.ClusterRoom.RequireAsync"/>
     public ValueTask RequireRoomAsync() => Infrastructure.ClusterRoom.RequireAsync(registers());
 
@@ -28,7 +30,7 @@ internal sealed class GrainLogs(Func<IRegisters> registers, TimeSpan timeout, Ti
     public LogLife FenceOf(GrainId grain) => Of(GrainLogNames.FenceOf(grain));
 
     /// <summary>The log with a name.</summary>
-    public LogLife Of(string name) => new(new LogSlots(registers(), name, new LifeGeneration()), new(timeout), time);
+    public LogLife Of(string name) => new(new LogSlots(registers(), name, new LifeGeneration()), new(timeout), time, _waiting);
 
     /// <summary>The state in a hashed log; null if its name is not stored.</summary>
     /// <exception cref="RegisterException">There was no answer.</exception>

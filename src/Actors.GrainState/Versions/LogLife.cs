@@ -9,10 +9,11 @@ namespace Actors.GrainState.Versions;
 /// <param name="slots">Its slots.</param>
 /// <param name="limit">How long each call asks.</param>
 /// <param name="time">The clock.</param>
-internal sealed class LogLife(LogSlots slots, StepLimit limit, TimeProvider time)
+/// <param name="waiting">Those of all logs of the process.</param>
+internal sealed class LogLife(LogSlots slots, StepLimit limit, TimeProvider time, WaitingTrims waiting)
 {
     /// <summary>Trims it after the writes through this object.</summary>
-    public GrainLogTrims Trims { get; } = new(slots, time);
+    public GrainLogTrims Trims { get; } = new(slots, time, waiting);
 
     public string Name => slots.Name;
 
@@ -24,7 +25,7 @@ internal sealed class LogLife(LogSlots slots, StepLimit limit, TimeProvider time
     public StepLimit Limit => limit;
 
     /// <summary>A log in the same registers: in the life of a generation, or in the one that its first read finds.</summary>
-    public LogLife Of(string name, long? generation = null) => new(slots.Of(name, new LifeGeneration(generation)), limit, time);
+    public LogLife Of(string name, long? generation = null) => new(slots.Of(name, new LifeGeneration(generation)), limit, time, waiting);
 
     /// <summary>The key for one proposal in this life.</summary>
     /// <param name="slot">The slot.</param>

@@ -85,6 +85,39 @@ public sealed class GrainLogTrimsTests
         Assert.Equal(Math.Max(1, separateTrims), Floors().Length);
     }
 
+    /// <summary>Each writer has just written twice in a row, so alone it would trim after a second.</summary>
+    [Theory, InlineData(10, false), InlineData(3000, true)]
+    public async Task Among_many_writers_each_leaves_its_trim_to_a_write_that_comes_20_seconds_later(int writers, bool waits)
+    {
+        RecordFloors();
+        var registers = new SiloRegisters
+        {
+            Registers = _registers,
+            ReadsLast = true,
+            Peers = new Alone(),
+        };
+        var time = new CountedTimers();
+        var logs = new CartStorage(registers, time).Logs;
+        var all = Enumerable.Range(0, writers).Select(writer => logs.Of($"grains/cart-{writer}").Trims).ToList();
+        Write(0);
+        Write(1);
+        await Eventually.IsAsync("all writers wait", () => Task.FromResult(time.Count == writers));
+        time.Advance(TimeSpan.FromSeconds(20));
+        await Eventually.IsAsync("each writer trims or waits on", () => Task.FromResult(time.Count + Floors().Length == 2 * writers));
+        Assert.Equal(waits ? 0 : writers, Floors().Length);
+
+        Write(2);
+
+        await Eventually.IsAsync("each last version is alone", () =>
+        {
+            time.Advance(TimeSpan.FromMinutes(1));
+            return Task.FromResult(Floors().Count(floor => floor == 2) == writers);
+        });
+        Assert.Equal(waits ? writers : 2 * writers, Floors().Length);
+
+        void Write(int slot) => all.ForEach(trims => trims.OnWritten(slot - 1, slot, slot, bytes: 100, hasRidden: true));
+    }
+
     /// <summary>A silo that stops does this for each of its grains. Only a guest can be in a restored cluster by then.</summary>
     [Theory]
     [InlineData(true, 0)]
@@ -128,6 +161,20 @@ public sealed class GrainLogTrimsTests
     {
         lock (_floors)
             return [.. _floors.Order()];
+    }
+
+    private sealed class CountedTimers : FakeTimeProvider
+    {
+        private int _count;
+
+        public int Count => Volatile.Read(ref _count);
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            var timer = base.CreateTimer(callback, state, dueTime, period);
+            Interlocked.Increment(ref _count);
+            return timer;
+        }
     }
 
     private sealed class Alone : ILogPeers

@@ -10,11 +10,14 @@ internal sealed class HeldLog(SlotKey first)
 {
     public string Name => first.Log;
 
+    /// <summary>The lowest slot that any store holds.</summary>
+    public long First => first.Slot;
+
     /// <summary>The first slot that its last version needs.</summary>
     public long Needed { get; private set; }
 
     /// <summary>Whether a store holds a slot before that one.</summary>
-    public bool HasOldSlots => first.Slot < Needed;
+    public bool HasOldSlots => First < Needed;
 
     /// <summary>Null unless it ends with a tombstone.</summary>
     public ClearedLog? Cleared { get; private set; }

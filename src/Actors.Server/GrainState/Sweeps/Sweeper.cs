@@ -123,6 +123,7 @@ internal sealed class Sweeper(
         var trims = new TrimPass(host, new GrainLogs(() => host, timeout, time), purger.Begin(), pass, grace: timeout, onLogs)
         {
             KeepsForUndoAt = keepsForUndo ? time.GetUtcNow() : null,
+            LeftToWriters = pass.IsUrgent ? null : Min(Interval, WaitingTrims.PauseMax),
             Repair = repair,
         };
         var result = await health.MeasureAsync(pass, trims.RunAsync);

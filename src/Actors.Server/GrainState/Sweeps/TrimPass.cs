@@ -30,12 +30,16 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
     private const int ClearedMax = 4096,
         RepairedMax = 1024;
 
+    /// <summary>Repairing, reading and trimming a state costs more than passing so many others.</summary>
+    private const int PassedForEachMax = 16;
+
     private readonly SortedSet<string> _missed = new(StringComparer.Ordinal);
 
-    // States whose old versions wait until the tombstones are trimmed, and when the last of them was seen.
+    // States whose old versions wait until the tombstones are trimmed; when the last of them was seen, and after how many logs.
     private readonly List<(string Log, long Needed)> _overwritten = [];
     private TimeSpan _seenAt;
-    private long _logs,
+    private long _passed,
+        _logs,
         _trimmed,
         _liveBytes;
     private string? _namesStayBecause;
@@ -43,6 +47,12 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
 
     /// <summary>The most states that wait in memory. If there are more, their part of the stores is read again.</summary>
     public int WaitingMax { get; init; } = 100_000;
+
+    /// <summary>How long writers get to trim by themselves, if many states have old versions; null for no time.</summary>
+    public TimeSpan? LeftToWriters { get; init; }
+
+    /// <summary>How many states are many.</summary>
+    public int ManyMin { get; init; } = 256;
 
     /// <summary>The time for <see cref="UndoMark.Keeps"/>; null for an erasure, which keeps no tombstone.</summary>
     public DateTimeOffset? KeepsForUndoAt { get; init; }
@@ -75,7 +85,7 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
                 if (undecided.Count == ClearedMax)
                     await HandOverAsync(isLast: false);
                 _liveBytes += log.Bytes;
-                Remember(log);
+                Remember(log, _logs);
                 continue;
             }
             cleared.Add(log);
@@ -141,31 +151,53 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
         return Purger.IsVacant(latest) && latest.End <= vote.Slot + 1;
     }
 
-    private void Remember(HeldLog log)
+    private void Remember(HeldLog log, long passed)
     {
         if (!log.HasOldSlots || _overwritten.Count == WaitingMax)
             return;
         _overwritten.Add((log.Name, log.Needed));
-        _seenAt = pass.Elapsed;
+        (_seenAt, _passed) = (pass.Elapsed, passed);
     }
 
     private async Task TrimOverwrittenAsync()
     {
-        while (_overwritten is [.., var (last, _)])
+        for (RegisterKey? after = null; _overwritten is [.., var (last, _)]; )
         {
+            var end = new SlotKey(last, SlotKey.SlotMax).Key;
             // A writer whose version is trimmed while it asks cannot learn that it has won.
             await pass.WaitUntilAsync(_seenAt + grace);
-            await TrimStatesAsync(_overwritten);
+            await TrimStatesAsync(await FindLeftAsync(after, end));
             if (_overwritten.Count < WaitingMax)
                 return;
             _overwritten.Clear();
-            await foreach (var log in ReadStatesAsync(new SlotKey(last, SlotKey.SlotMax).Key))
+            var passed = 0;
+            await foreach (var log in ReadStatesAsync(after = end))
             {
-                Remember(log);
+                Remember(log, ++passed);
                 if (_overwritten.Count == WaitingMax)
                     break;
             }
         }
+    }
+
+    /// <summary>The waiting states of a range that still need their trim. Under load, most states have two versions at any moment, and
+    /// their writers soon trim the older one.</summary>
+    private async Task<List<(string Log, long Needed)>> FindLeftAsync(RegisterKey? after, RegisterKey end)
+    {
+        if (LeftToWriters is not { } time || _overwritten.Count < ManyMin || _passed > PassedForEachMax * _overwritten.Count)
+            return _overwritten;
+        await pass.WaitUntilAsync(_seenAt + time);
+        var (needed, liveBytes) = (_overwritten.DistinctBy(each => each.Log).ToDictionary(), _liveBytes);
+        var left = new List<(string, long)>();
+        await foreach (var log in ReadStatesAsync(after))
+        {
+            if (new SlotKey(log.Name, log.First).Key.CompareTo(end) > 0)
+                break;
+            if (needed.GetValueOrDefault(log.Name) is var below && log.First < below)
+                left.Add((log.Name, below));
+        }
+        _liveBytes = liveBytes;
+        return left;
     }
 
     /// <summary>A node that has missed the last version gets it first, because that node would refuse the trim.</summary>

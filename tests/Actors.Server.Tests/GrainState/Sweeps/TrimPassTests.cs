@@ -89,6 +89,31 @@ public sealed class TrimPassTests(SweptCluster cluster)
     }
 
     [Fact(Timeout = Hang.AfterMs)]
+    public async Task Of_many_states_with_old_versions_a_pass_trims_only_those_that_no_writer_trims_meanwhile()
+    {
+        await Eventually.IsAsync("no old version is left", async () => await SweepAsync() is { Failed: 0, Missed: [], Trimmed: 0 });
+        var states = await Task.WhenAll(Enumerable.Range(0, 8).Select(number => cluster.WriteAsync(Kept, $"many-{number}", "1", "2")));
+        using var pass = new Pass("trims", new WriteOnceOptions(), isUrgent: false, new(TimeProvider.System), End);
+
+        var result = await new TrimPass(cluster.Get<RegisterHost>(), cluster.Get<GrainLogs>(), TrimAsWritersAsync, pass, default, null)
+        {
+            LeftToWriters = TimeSpan.Zero,
+            ManyMin = 4,
+        }.RunAsync();
+
+        Assert.Equal(2, result.Trimmed);
+        await Eventually.IsAsync("each has one version", () => Task.FromResult(states.All(state => cluster.SlotsOf(state.Log) is [1])));
+
+        // A collector runs between the two looks.
+        async Task<string?> TrimAsWritersAsync(IReadOnlyList<ClearedLog> logs, bool isLast, CancellationToken token)
+        {
+            foreach (var state in states[1..^1])
+                await Eventually.IsAsync("all nodes trim", async () => await Slots(state.Log).TrimAsync(1, token) == 3);
+            return null;
+        }
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_pass_fetches_no_values()
     {
         var large = await cluster.WriteAsync(Kept, "unfetched", "1", $"{new string('x', 100)} far into a value {new string('x', 80_000)}");

@@ -1,0 +1,21 @@
+namespace Actors.GrainState.Versions;
+
+/// <summary>Counts the writers of a process that wait for a pause to trim. A separate trim rewrites the row on each acceptor, and the next
+/// write would trim at no cost. So the more writers wait, the longer each of them waits.</summary>
+internal sealed class WaitingTrims
+{
+    /// <summary>The greatest <see cref="Pause"/>.</summary>
+    public static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(30);
+
+    /// <summary>Below <see cref="PauseMax"/>, the waiting writers send about 100 trims a second at most.</summary>
+    private static readonly TimeSpan PauseForEach = TimeSpan.FromMilliseconds(10);
+
+    private int _count;
+
+    /// <summary>The least time without a write after which a writer trims.</summary>
+    public TimeSpan Pause => new(Math.Min(PauseMax.Ticks, PauseForEach.Ticks * Volatile.Read(ref _count)));
+
+    public void Enter() => Interlocked.Increment(ref _count);
+
+    public void Leave() => Interlocked.Decrement(ref _count);
+}
