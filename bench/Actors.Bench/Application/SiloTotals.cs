@@ -1,6 +1,8 @@
 using System.Runtime;
 using Actors.Bench.Results;
 using Actors.Bench.Storage;
+using Actors.Server.Node;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.Bench.Application;
 
@@ -8,8 +10,15 @@ namespace Actors.Bench.Application;
 internal static class SiloTotals
 {
     public static Measurement Read(IServiceProvider services, SiloOrder.Totals order) =>
-        Measurement.None with
+        (order.OfStore ? OfStore(services) : Measurement.None) with
         {
             CompileS = JitInfo.GetCompilationTime().TotalSeconds,
         };
+
+    /// <summary>A method of its own, because the assemblies of a release lack the counts.</summary>
+    private static Measurement OfStore(IServiceProvider services)
+    {
+        var counts = services.GetRequiredService<NodeStore>().Files!.Counts;
+        return Measurement.None with { RowWrites = counts.RowWrites, Gets = counts.Gets };
+    }
 }
