@@ -30,7 +30,8 @@ internal abstract class SiloRun(Comparison comparison, BenchSettings settings, P
         Add(one with { Round = Round, Workload = workload });
         var latency = one.P50Ms is null ? "" : FormattableString.Invariant($", p50 {one.P50Ms:0.00} ms, p99 {one.P99Ms:0.00} ms");
         var cpu = one.CpuSPer1000 is null ? "" : FormattableString.Invariant($", CPU {one.CpuSPer1000:0.000} s per 1000");
+        var rows = one.Gets is null ? "" : FormattableString.Invariant($", {one.RowWrites:0.00} row writes and {one.Gets:0.00} gets each");
         var load = $"round {Round}, {one.System}, {workload}, {one.Callers} at a time";
-        progress.Say(FormattableString.Invariant($"{load}: {one.OpsS:N0}/s{latency}{cpu}"));
+        progress.Say(FormattableString.Invariant($"{load}: {one.OpsS:N0}/s{latency}{cpu}{rows}"));
     }
 }
