@@ -32,7 +32,6 @@ internal sealed class DeactivationTrims
     {
         await Detached.FromCaller();
         await deactivated.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        foreach (var log in _logs.Values)
-            await log.TrimRestAsync().ConfigureAwait(false);
+        await Task.WhenAll(_logs.Values.Select(log => log.TrimAfterEndAsync())).ConfigureAwait(false);
     }
 }

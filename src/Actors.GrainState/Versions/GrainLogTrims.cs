@@ -91,6 +91,18 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time, WaitingTr
             Trim(floor, from);
     }
 
+    /// <summary>Calls <see cref="TrimRestAsync"/> after the writer has ended. If the next activation has written by then, that trim
+    /// changes no row.</summary>
+    public async Task TrimAfterEndAsync()
+    {
+        bool mayWait;
+        lock (_lock)
+            mayWait = !_waits && _needed == _latest && _floor == _latest - 1;
+        if (mayWait)
+            await waiting.AwaitNextActivationAsync(time).ConfigureAwait(false);
+        await TrimRestAsync().ConfigureAwait(false);
+    }
+
     /// <summary>Trims what was kept, for another writer or for speed. Call it after the last write. Never fails.</summary>
     public async Task TrimRestAsync()
     {

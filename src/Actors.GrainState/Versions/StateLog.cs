@@ -245,6 +245,9 @@ internal sealed class StateLog(GrainStateId? id, LogLife first, bool keepsName)
     /// <inheritdoc cref="GrainLogTrims.TrimRestAsync"/>
     public Task TrimRestAsync() => _life.Trims.TrimRestAsync();
 
+    /// <inheritdoc cref="GrainLogTrims.TrimAfterEndAsync"/>
+    public Task TrimAfterEndAsync() => _life.Trims.TrimAfterEndAsync();
+
     public InconsistentStateException Stale(string? etag, long stored, Proposal? winner) =>
         new(
             stored < 0 || (etag is not null && StateRecord.MayBePurged(winner))

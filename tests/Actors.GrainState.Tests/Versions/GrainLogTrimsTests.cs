@@ -118,6 +118,30 @@ public sealed class GrainLogTrimsTests
         void Write(int slot) => all.ForEach(trims => trims.OnWritten(slot - 1, slot, slot, bytes: 100, hasRidden: true));
     }
 
+    [Theory, InlineData(10, true), InlineData(3000, false)]
+    public async Task Among_many_writers_an_activation_that_has_written_once_trims_some_time_after_its_end(int writers, bool atOnce)
+    {
+        RecordFloors();
+        var registers = new SiloRegisters
+        {
+            Registers = _registers,
+            ReadsLast = true,
+            Peers = new Alone(),
+        };
+        var logs = new CartStorage(registers, _time).Logs;
+        foreach (var other in Enumerable.Range(0, writers).Select(writer => logs.Of($"grains/cart-{writer}").Trims))
+            for (var slot = 0; slot < 2; slot++)
+                other.OnWritten(slot - 1, slot, slot, bytes: 100, hasRidden: true);
+        var trims = logs.Of("grains/cart").Trims;
+        trims.OnWritten(6, 7, 7, bytes: 100, hasRidden: true);
+
+        var ending = trims.TrimAfterEndAsync();
+
+        Assert.Equal(atOnce, ending.IsCompleted);
+        _time.Advance(TimeSpan.FromSeconds(30));
+        await Eventually.IsAsync("the last version is alone", () => Task.FromResult(Floors().Contains(7)));
+    }
+
     /// <summary>A silo that stops does this for each of its grains. Only a guest can be in a restored cluster by then.</summary>
     [Theory]
     [InlineData(true, 0)]
