@@ -43,6 +43,15 @@ public sealed class ClientRegistersTests
     }
 
     [Fact]
+    public async Task A_large_value_travels_to_each_node_once()
+    {
+        await FindAllNodesAsync();
+        await Registers.ProposeAsync(Key, Propose(new string('x', BatchCodec.ConfirmedFrom)), Cancel);
+        await PassAsync(TimeSpan.FromMilliseconds(100));
+        Assert.Equal((3, 3, 0), (BatchesWith<Accept>().Count, BatchesWith<Confirm>().Count, BatchesWith<Learn>().Count));
+    }
+
+    [Fact]
     public async Task Two_clients_never_share_a_name_so_they_never_share_a_ballot()
     {
         await Registers.ProposeAsync(Key, Own, Cancel);

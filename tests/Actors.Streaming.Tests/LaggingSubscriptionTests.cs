@@ -133,6 +133,37 @@ public sealed class LaggingSubscriptionTests
         Assert.Equal(Enumerable.Range(36, 114), await queue.TakeAsync(again, 114));
     }
 
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_new_cursor_misses_no_event_that_the_old_one_has_returned_from_memory()
+    {
+        await using var queue = NewQueue(cachedEvents: 20);
+        var cursors = await FallBehindAsync(queue, streams: 2, each: 14);
+        var old = (EventCursor)cursors[0];
+        do await queue.TakeAsync(old, 1);
+        while (old.IsBehindMemory);
+        var last = (EventBatch)old.GetCurrent(out _)!;
+        var number = Assert.Single(Take(old, 1));
+        await SendAsync(queue, B, 0, 10);
+        await queue.ReadAsync(10);
+        queue.Cache.MakeRoom();
+        await queue.TakeAsync(cursors[1], 13);
+        var again = queue.Cache.GetCacheCursor(StreamOf(0), last.SequenceToken);
+        Assert.Equal([number - 1, number, number + 1], await queue.TakeAsync(again, 3));
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task No_event_from_the_read_of_another_overtakes_a_gap()
+    {
+        await using var queue = NewQueue(cachedEvents: 10);
+        var other = (await FallBehindAsync(queue, streams: 1, each: 30))[0];
+        queue.Cache.OnTrimmed(EventPosition.Of(5));
+        queue.Cache.LastEvents.OnMissed(EventPosition.Of(5));
+        var late = (EventCursor)queue.Cache.GetCacheCursor(StreamOf(0), EventPosition.Token(0, EventPosition.Again));
+        Assert.True(late.MoveNext());
+        await queue.TakeAsync(other, 1);
+        Assert.Throws<QueueCacheMissException>(() => late.MoveNext());
+    }
+
     /// <summary>Sends events to some streams in turn, each in a slot of its own, while their subscribers hang in their first one.</summary>
     private static async Task<List<IQueueCacheCursor>> FallBehindAsync(QueueAgent queue, int streams, int each)
     {

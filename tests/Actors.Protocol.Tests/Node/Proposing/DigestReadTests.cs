@@ -91,7 +91,7 @@ public sealed class DigestReadTests
                     else if (trouble == Trouble.IsLate)
                         late.Add(batch);
             }
-            else if (late.Count > 0 && now > Ms(200))
+            else if (late.Count > 0 && (now > Ms(200) || engine.NextTimer is null))
             {
                 late.ForEach(Answer);
                 late.Clear();
