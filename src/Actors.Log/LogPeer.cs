@@ -14,8 +14,8 @@ namespace Actors.Log;
 /// <param name="role">What the writer does.</param>
 internal sealed class LogPeer(LogSlots slots, LogRole role, TimeProvider time)
 {
-    /// <summary>For how long after its last entry another writer counts as present.</summary>
-    public static readonly TimeSpan WritersLast = TimeSpan.FromSeconds(1);
+    /// <summary>For how long after its last entry another writer counts as present. Rarer entries seldom collide.</summary>
+    public static readonly TimeSpan WritersLast = TimeSpan.FromMilliseconds(250);
 
     /// <summary>A node that takes longer counts as failed.</summary>
     public static readonly TimeSpan CallMax = TimeSpan.FromSeconds(2);
