@@ -405,6 +405,9 @@ internal sealed partial class LogDriver : IAsyncDisposable
         var winner = outcome.Proposal!;
         _backoff.OnDecided(winner == own, outcome.IsContested, _time.GetElapsedTime(started), Pump);
         OnDecided(wanted.Slot, winner);
+        // A driver that does not follow would reach the end only by losing each slot on the way.
+        if (winner != own && _role != LogRole.Replica && !IsNearEnd)
+            SkipToEndAsync().Ignore();
 
         async Task<Outcome> AskAsync(CancellationToken cancellationToken)
         {

@@ -8,8 +8,8 @@ namespace Actors.Log;
 /// slots, and if both are decided, it has fallen behind and reads on in blocks. If no slot has come for a while, it looks beyond the next
 /// slot for a gap. It outlasts failures. While this node appends, the follower pauses, because the driver learns the decisions anyway.
 /// </summary>
-/// <remarks>If a node relays the slots, that node looks for gaps, and the follower reads only when it is far behind: a read brings a copy
-/// from each acceptor.</remarks>
+/// <remarks>If a node relays the slots, that node looks for gaps, and the follower reads only when it is far behind: a read asks each
+/// acceptor.</remarks>
 internal sealed class LogFollower(LogSlots slots, LogDriver driver, LogOptions options, TimeProvider time)
 {
     private const int SlotsBetweenLooks = 32;

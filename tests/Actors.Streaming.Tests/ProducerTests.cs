@@ -59,6 +59,41 @@ public sealed class ProducerTests : IAsyncDisposable
     }
 
     [Fact(Timeout = Hang.AfterMs)]
+    public async Task An_event_outlasts_an_outage_during_the_search_for_the_end()
+    {
+        foreach (var node in _nodes.Nodes)
+            _nodes.Faults[node] = _ => throw new IOException();
+        var failed = new TaskCompletionSource();
+        _guest.Registers.Fault = (call, next) => failed.TrySetResult() ? RegisterFaults.NoQuorum(call, next) : next();
+
+        await WhileTimePassesAsync(_log.AppendAsync(new byte[] { 1 }));
+
+        Assert.Equal([(1, Earlier)], Own());
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task Without_an_appender_a_producer_does_not_lose_each_slot_of_the_others()
+    {
+        foreach (var node in _nodes.Nodes)
+            _nodes.Faults[node] = _ => throw new IOException();
+        await _log.AppendAsync(new byte[] { 1 });
+        OthersAppend(500);
+        var (proposals, searches) = (0, new TaskCompletionSource());
+        _guest.Registers.Fault = async (call, next) =>
+        {
+            if (call.Kind != RegisterCallKind.Propose)
+                searches.TrySetResult();
+            else if (Interlocked.Increment(ref proposals) == 1)
+                _time.Advance(TimeSpan.FromSeconds(1));
+            return await next();
+        };
+
+        await WhileTimePassesAsync(_log.AppendAsync(new byte[] { 2 }));
+
+        Assert.True(searches.Task.IsCompleted);
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task After_a_pause_events_get_ids_near_the_end_and_keep_their_order()
     {
         await _log.AppendAsync(new byte[] { 0 });
@@ -130,6 +165,16 @@ public sealed class ProducerTests : IAsyncDisposable
         OthersAppend(5);
         await _log.AppendAsync(new byte[] { 1 });
         Assert.Equal(Earlier, _log.Known);
+    }
+
+    private async Task WhileTimePassesAsync(Task appending)
+    {
+        await Eventually.IsAsync(() =>
+        {
+            _time.Advance(TimeSpan.FromMilliseconds(5));
+            return appending.IsCompleted;
+        });
+        await appending;
     }
 
     private void OthersAppend(int slots)

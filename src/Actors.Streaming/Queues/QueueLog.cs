@@ -94,7 +94,7 @@ internal sealed class QueueLog : IAsyncDisposable
         {
             applied = await AskAsync(deadline).ConfigureAwait(false);
         }
-        catch (RegisterException exception) when (id is not null)
+        catch (RegisterException exception)
         {
             applied = await RegisterRetry.AgainAsync(AskAsync, _timeout, _time, exception, deadline).ConfigureAwait(false);
         }

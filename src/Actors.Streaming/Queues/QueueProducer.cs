@@ -69,7 +69,11 @@ internal sealed class QueueProducer(LogSlots slots, LogOptions options, TimeProv
         }
         catch (Exception exception)
         {
-            failure = exception;
+            // A later call may have replaced the driver, which cancels its search.
+            failure =
+                exception is OperationCanceledException
+                    ? new UnknownOutcomeException($"Queue '{slots.Name}': the search for its end was interrupted.", "Retry.", exception)
+                    : exception;
         }
         while (TakeWaiting() is { } calls)
             calls.ForEach(call => call(driver, failure));

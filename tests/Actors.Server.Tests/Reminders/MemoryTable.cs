@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
 using Actors.GrainState.Versions;
 using Actors.Infrastructure;
@@ -98,6 +99,7 @@ internal sealed class MemoryTable : ILogRegisters, IAsyncDisposable
     }
 
     /// <summary>Orleans' reminder service, as far as a table sees it.</summary>
+    [SuppressMessage("Performance", "CA1852", Justification = "DispatchProxy derives from it.")]
     public class ReminderService : DispatchProxy
     {
         protected override object? Invoke(MethodInfo? targetMethod, object?[]? args) => Create<IReminderService, ReminderService>();
