@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Actors.Infrastructure;
-using Actors.Protocol.Log;
 using Actors.Protocol.Register;
 using Microsoft.Extensions.Time.Testing;
 
