@@ -95,12 +95,11 @@ public sealed partial class ConversionTests(Installations installed) : IAsyncDis
     private async Task<List<string>> RingEarlyAsync(ReminderLoad load)
     {
         var users = await load.RingAsync(50);
-        await Eventually.IsAsync("the first ticks are recorded", async () =>
-            (await ListAsync()).TrueForAll(listed => listed.Next > listed.StartAt)
+        Assert.NotEmpty(users);
+        await Eventually.IsAsync("the first ticks are delivered and recorded", async () =>
+            !users.Except(TickFile.ReadAll(_nodes.Data)).Any() && (await ListAsync()).TrueForAll(listed => listed.Next > listed.StartAt)
         );
-        var ticks = TickFile.ReadAll(_nodes.Data).Order().ToList();
-        Assert.Equal(users.Order(), ticks.Distinct());
-        return ticks;
+        return [.. TickFile.ReadAll(_nodes.Data).Order()];
     }
 
     /// <summary>Begins the format. The conversion is slow until a backup and a kill have hit it.</summary>
