@@ -79,7 +79,7 @@ internal sealed class BackupData(IBackupPages backup) : IStoredData
             {
                 if (fold is not null && fold.Log != slot.Log)
                     break;
-                if (key.Value.StartsWith(States, StringComparison.Ordinal))
+                if (key.Value.StartsWith(States, StringComparison.Ordinal) && ReminderLogNames.Around(slot.Log) is null)
                     fold ??= new(slot.Log);
                 else if (slot.Log.StartsWith(GrainLogNames.Names, StringComparison.Ordinal) && GrainLogNames.Parse(row.Chosen) is { } id)
                     Name(id);
