@@ -19,7 +19,7 @@ internal sealed class StateWrite(StateLog log, StatePosition position, ReadOnlyM
 {
     /// <summary>A writer that has known for so long that there is no state reads again first. Otherwise two generations may have passed,
     /// and a refusal would leave its outcome unknown.</summary>
-    private static readonly TimeSpan AbsentMax = PurgeList.Interval / 2;
+    public static readonly TimeSpan AbsentMax = PurgeList.Interval / 2;
 
     // That of the version. It stays the same while an attempt may still win.
     private ProposalId _id;

@@ -14,6 +14,9 @@ internal sealed class ReminderRows(GrainLogs logs, ReminderLogNames names, Admis
     /// <summary>For each log with changes under way, the end of the last one.</summary>
     private readonly Dictionary<string, Task> _changing = [];
 
+    /// <summary>The last read of a registration, if it has found an empty log.</summary>
+    private volatile EmptyRead? _created;
+
     /// <summary>The reminder in a version; null if it has none.</summary>
     /// <exception cref="InvalidDataException">It has something else.</exception>
     public static ReminderRow? RowIn(Proposal? version) =>
@@ -37,8 +40,12 @@ internal sealed class ReminderRows(GrainLogs logs, ReminderLogNames names, Admis
                 $"A reminder has at most {SlotBatch.BytesMax} bytes, with its name and its grain's id; this one has {bytes.Length}.",
                 nameof(row)
             );
-        return ChangeAsync(row.Grain, row.Name, bytes.Length, cancellationToken, async (log, latest) =>
+        return ChangeAsync(row.Grain, row.Name, bytes.Length, cancellationToken, async log =>
         {
+            if (await TryCreateAsync(log, bytes).ConfigureAwait(false))
+                return null;
+            var latest = await log.FindAsync(0).ConfigureAwait(false);
+            _created = latest.End == 0 ? new(latest.Life.Generation, logs.Time.GetTimestamp()) : null;
             await log.WriteAsync(log.PositionAt(latest, latest.ETag), bytes).ConfigureAwait(false);
             return RowIn(latest.Record);
         });
@@ -47,10 +54,11 @@ internal sealed class ReminderRows(GrainLogs logs, ReminderLogNames names, Admis
     /// <summary>Removes a reminder if it has a version, and returns it. If there is none, no registration that has failed can still
     /// win.</summary>
     public Task<ReminderRow?> RemoveAsync(GrainId grain, string name, long? version, CancellationToken cancellationToken) =>
-        ChangeAsync(grain, name, 0, cancellationToken, async (log, latest) =>
+        ChangeAsync(grain, name, 0, cancellationToken, async log =>
         {
-            while (!StateRecord.IsState(latest.Record) && !await log.TrySealAsync(latest).ConfigureAwait(false))
-                latest = await log.FindAsync(0).ConfigureAwait(false);
+            StateVersion latest;
+            do latest = await log.FindAsync(0).ConfigureAwait(false);
+            while (!StateRecord.IsState(latest.Record) && !await log.TrySealAsync(latest).ConfigureAwait(false));
             if (RowIn(latest.Record) is not { } row || row.Version != version)
                 return null;
             await log.ClearAsync(log.PositionAt(latest, latest.ETag)).ConfigureAwait(false);
@@ -58,9 +66,9 @@ internal sealed class ReminderRows(GrainLogs logs, ReminderLogNames names, Admis
         });
 
     /// <summary>Notes the first tick of a reminder if it has a version.</summary>
-    public Task NoteTickAsync(GrainId grain, string name, long version) =>
-        ChangeAsync(grain, name, 0, CancellationToken.None, async (log, latest) =>
+    public Task NoteTickAsync(GrainId grain, string name, long version) => ChangeAsync(grain, name, 0, CancellationToken.None, async log =>
         {
+            var latest = await log.FindAsync(0).ConfigureAwait(false);
             if (RowIn(latest.Record) is { IsNew: true } row && row.Version == version)
                 await log.WriteAsync(log.PositionAt(latest, latest.ETag), (row with { IsNew = false }).Encode()).ConfigureAwait(false);
             return null;
@@ -97,19 +105,39 @@ internal sealed class ReminderRows(GrainLogs logs, ReminderLogNames names, Admis
     public Task ReachAsync(long stage) =>
         logs.Of(names.Stages).DecideAsync(stage, new(ProposalId.New(), new(ReadOnlyMemory<byte>.Empty, "application/octet-stream")));
 
+    /// <summary>While registrations find empty logs, the next one saves its read: slot 0 can be won only in an empty log.</summary>
+    /// <returns>False if the caller must read the log.</returns>
+    private async ValueTask<bool> TryCreateAsync(StateLog log, ReadOnlyMemory<byte> bytes)
+    {
+        if (_created is not { } read || logs.Time.GetElapsedTime(read.At) > StateWrite.AbsentMax)
+            return false;
+        try
+        {
+            var empty = new StateVersion(logs.Of(log.Name).Of(log.Name, read.Generation), Slot: -1, Record: null, End: 0);
+            await log.WriteAsync(log.PositionAt(empty, etag: null), bytes).ConfigureAwait(false);
+            return true;
+        }
+        catch (Exception exception) when (exception is InconsistentStateException or UnknownOutcomeException { IsSuperseded: true })
+        {
+            // If the slot is trimmed and this write had won it, other silos have changed the reminder since. Setting it again comes last.
+            _created = null;
+            return false;
+        }
+    }
+
     /// <summary>The changes of one reminder take turns, so they keep their order, and none trims a version for which another one
     /// waits.</summary>
     /// <param name="grain">The reminder's grain.</param>
     /// <param name="name">The reminder's name.</param>
     /// <param name="bytes">The size of what the change writes.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
-    /// <param name="change">Gets the latest version. It is called again if another silo has written first.</param>
+    /// <param name="change">Reads the log, and writes. It is called again if another silo has written first.</param>
     private async Task<ReminderRow?> ChangeAsync(
         GrainId grain,
         string name,
         int bytes,
         CancellationToken cancellationToken,
-        Func<StateLog, StateVersion, Task<ReminderRow?>> change
+        Func<StateLog, Task<ReminderRow?>> change
     )
     {
         var (log, done) = (
@@ -141,7 +169,7 @@ internal sealed class ReminderRows(GrainLogs logs, ReminderLogNames names, Admis
             while (true)
                 try
                 {
-                    return await change(log, await log.FindAsync(0).ConfigureAwait(false)).ConfigureAwait(false);
+                    return await change(log).ConfigureAwait(false);
                 }
                 catch (InconsistentStateException)
                 {
@@ -161,4 +189,6 @@ internal sealed class ReminderRows(GrainLogs logs, ReminderLogNames names, Admis
             return await called!.ConfigureAwait(false);
         }
     }
+
+    private sealed record EmptyRead(long? Generation, long At);
 }

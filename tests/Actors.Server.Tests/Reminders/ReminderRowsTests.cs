@@ -69,6 +69,31 @@ public sealed class ReminderRowsTests : IAsyncLifetime
         Assert.Equal(eTags[^1], (await _silo.Table.ReadRow(entries[0].GrainId, "r"))!.ETag);
     }
 
+    /// <summary>Behind a new reminder, a registration proposes for slot 0 without a read.</summary>
+    [Theory(Timeout = Hang.AfterMs)]
+    [InlineData(1, false)]
+    [InlineData(1, true)]
+    [InlineData(40, false)]
+    [InlineData(40, true)]
+    public async Task A_registration_that_expects_an_empty_log_replaces_whatever_it_finds(int versions, bool isRemoved)
+    {
+        var entry = Entry("ada");
+        for (var i = 0; i < versions; i++)
+            entry.ETag = await _silo.Table.UpsertRow(entry);
+        if (isRemoved)
+            Assert.True(await _silo.Table.RemoveRow(entry.GrainId, "r", entry.ETag!));
+        var (first, proposed) = (new SlotKey(ReminderLogNames.OfService("default").Of(entry.GrainId, "r"), 0).Key.Value, false);
+        _silo.Before = key => Task.FromResult(proposed |= key == first);
+
+        for (var other = 0; !proposed; other++)
+        {
+            await _silo.Table.UpsertRow(Entry($"{other}"));
+            entry.ETag = await _silo.Table.UpsertRow(entry);
+        }
+
+        Assert.Equal(entry.ETag, (await _silo.Table.ReadRow(entry.GrainId, "r"))!.ETag);
+    }
+
     [Fact(Timeout = Hang.AfterMs)]
     public async Task A_removal_that_finds_nothing_takes_the_slot_of_a_failed_registration()
     {
