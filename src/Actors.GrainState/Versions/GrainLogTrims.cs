@@ -32,7 +32,9 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time, WaitingTr
         _floor;
     private long? _trimmedAt;
     private long _writtenAt;
-    private bool _waits;
+
+    // Runs while the writer waits for a pause. Until then its writes trim by themselves, which takes a guest no read.
+    private ITimer? _timer;
 
     // After this time without a write, the writer trims, unless many others wait: a few of its recent gaps, and so less than a minute.
     private TimeSpan _pause = Interval;
@@ -72,9 +74,8 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time, WaitingTr
                 _floor = latest - 1;
             if (isOwn && needed == latest && mayWait)
             {
-                if (!_waits)
-                    _ = TrimLaterAsync(_pause);
-                _waits = true;
+                if (_timer is null)
+                    BeginWait();
                 return;
             }
             // Another writer's slot stays for one more write: that writer may still ask whether it has won.
@@ -97,7 +98,7 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time, WaitingTr
     {
         bool mayWait;
         lock (_lock)
-            mayWait = !_waits && _needed == _latest && _floor == _latest - 1;
+            mayWait = !TryEndWait() && _needed == _latest && _floor == _latest - 1;
         if (mayWait)
             await waiting.AwaitNextActivationAsync(time).ConfigureAwait(false);
         await TrimRestAsync().ConfigureAwait(false);
@@ -151,31 +152,32 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time, WaitingTr
         }
     }
 
-    /// <summary>Waits until the writes pause. Until then they trim by themselves, which takes a guest no read.</summary>
-    private async Task TrimLaterAsync(TimeSpan pause)
+    private void BeginWait()
     {
+        _timer = Detached.Timer(time, OnTimer, _pause, Timeout.InfiniteTimeSpan);
         waiting.Enter();
-        try
-        {
-            await Detached.FromCaller();
-            for (TimeSpan? wait = pause; wait is not null; wait = WaitForPause())
-                await Task.Delay(wait.Value, time).ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-        }
-        finally
-        {
-            waiting.Leave();
-        }
-        await TrimRestAsync().ConfigureAwait(false);
     }
 
-    /// <summary>How much longer to wait; null ends the wait.</summary>
-    private TimeSpan? WaitForPause()
+    private bool TryEndWait()
+    {
+        if (_timer is null)
+            return false;
+        _timer.Dispose();
+        _timer = null;
+        waiting.Leave();
+        return true;
+    }
+
+    private void OnTimer()
     {
         lock (_lock)
         {
             var left = (_pause > waiting.Pause ? _pause : waiting.Pause) - time.GetElapsedTime(_writtenAt);
-            _waits = left > TimeSpan.Zero;
-            return _waits ? TimeSpan.FromMilliseconds(Math.Ceiling(left.TotalMilliseconds)) : null;
+            if (left > TimeSpan.Zero)
+                _timer?.Change(TimeSpan.FromMilliseconds(Math.Ceiling(left.TotalMilliseconds)), Timeout.InfiniteTimeSpan);
+            if (left > TimeSpan.Zero || !TryEndWait())
+                return;
         }
+        _ = TrimRestAsync();
     }
 }

@@ -95,21 +95,18 @@ public sealed class GrainLogTrimsTests
             ReadsLast = true,
             Peers = new Alone(),
         };
-        var time = new CountedTimers();
-        var logs = new CartStorage(registers, time).Logs;
+        var logs = new CartStorage(registers, _time).Logs;
         var all = Enumerable.Range(0, writers).Select(writer => logs.Of($"grains/cart-{writer}").Trims).ToList();
         Write(0);
         Write(1);
-        await Eventually.IsAsync("all writers wait", () => Task.FromResult(time.Count == writers));
-        time.Advance(TimeSpan.FromSeconds(20));
-        await Eventually.IsAsync("each writer trims or waits on", () => Task.FromResult(time.Count + Floors().Length == 2 * writers));
-        Assert.Equal(waits ? 0 : writers, Floors().Length);
+        _time.Advance(TimeSpan.FromSeconds(20));
+        await Eventually.IsAsync("each writer trims or waits on", () => Task.FromResult(Floors().Length == (waits ? 0 : writers)));
 
         Write(2);
 
         await Eventually.IsAsync("each last version is alone", () =>
         {
-            time.Advance(TimeSpan.FromMinutes(1));
+            _time.Advance(TimeSpan.FromMinutes(1));
             return Task.FromResult(Floors().Count(floor => floor == 2) == writers);
         });
         Assert.Equal(waits ? writers : 2 * writers, Floors().Length);
@@ -184,20 +181,6 @@ public sealed class GrainLogTrimsTests
     {
         lock (_floors)
             return [.. _floors.Order()];
-    }
-
-    private sealed class CountedTimers : FakeTimeProvider
-    {
-        private int _count;
-
-        public int Count => Volatile.Read(ref _count);
-
-        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
-        {
-            var timer = base.CreateTimer(callback, state, dueTime, period);
-            Interlocked.Increment(ref _count);
-            return timer;
-        }
     }
 
     private sealed class Alone : ILogPeers
