@@ -12,9 +12,10 @@ public sealed record RocksDbStoreOptions
     /// <summary>In a container, three quarters of its limit. RocksDB and the runtime itself share the rest.</summary>
     private static readonly long Memory = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
 
-    /// <summary>The cache for registers that were read, 1 MiB to 64 GiB. Default: a twentieth of the memory.</summary>
-    /// <remarks>The cache grows with its use, and drops the blocks of deleted files. So a small store takes less. A second cache,
-    /// for the rows of grain states, takes up to half as much again, and at most 256 MiB.</remarks>
+    /// <summary>The cache for registers that were read, 1 MiB to 64 GiB. It also sizes the cache for the rows of states. Default: a
+    /// twentieth of the memory.</summary>
+    /// <remarks>The cache grows with its use, and drops the blocks of deleted files. So a small store takes less. The cache for the rows
+    /// takes up to half as much again, and at most 256 MiB.</remarks>
     public long BlockCacheBytes { get; init; } = CacheFor(Memory);
 
     /// <summary>A buffer that gathers writes for a sorted file, 1 MiB to 1 GiB. Default: 32 MiB, or less in a small container.</summary>

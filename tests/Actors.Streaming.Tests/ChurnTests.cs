@@ -1,4 +1,5 @@
 using Actors.Log.Locks;
+using Actors.Server.Hosting;
 using Actors.Server.Reminders;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Configuration;
@@ -39,6 +40,8 @@ public sealed class ChurnTests(ITestOutputHelper output) : IAsyncLifetime
         await _nodes.StartAsync(
             (silo, node) =>
                 silo.UseWriteOnceLocalhost(FreePorts.Consecutive(4), _nodes.DataOf(node))
+                    // The cache of rows gets 256 KiB, so the first round fills it.
+                    .Configure<WriteOnceNodeOptions>(o => o.BlockCacheBytes = (1 << 20) + (512 << 10))
                     .UseWriteOnceReminders()
                     .AddWriteOnceStreams(Provider, o => (o.Queues, o.CacheBytes) = (1, 1 << 20))
                     .Configure<ReminderOptions>(o => o.RefreshReminderListPeriod = Second)

@@ -2,6 +2,7 @@ using System.IO.Compression;
 using Actors.Log.Locks;
 using Actors.Protocol.Node.Identity;
 using Actors.Server.Node;
+using Actors.Server.Reminders;
 using Actors.Upgrade.Tests.Stored;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.GrainDirectory;
@@ -37,11 +38,18 @@ public sealed class LaterRulesTests
         Assert.Equal(FormatRange.First, node.Configuration.Format);
 
         application.ExpectNoClients();
-        node.Formats = FormatRange.Present;
+        // The next format erases the log of the reminders.
+        node.Formats = new FormatRange(FormatRange.First, FormatRange.Fourth);
 
         await Eventually.IsAsync("the latest rules are followed", async () =>
             await MachineRules.FindAsync(application.Services) == MachineRules.Latest
         );
+        await application.FindAsync();
+
+        node.Formats = FormatRange.Present;
+
+        var reminders = application.Services.GetRequiredService<WriteOnceReminderTable>().Store;
+        await Eventually.IsAsync("the reminders are converted", () => reminders.IsCopiedAsync(CancellationToken.None).AsTask());
         await application.FindAsync();
         foreach (var held in new[] { first, second })
             Assert.Equal((held.Token, false), ((await locks.Leases.FindAsync(held.Name))?.Token, held.Lost.IsCancellationRequested));

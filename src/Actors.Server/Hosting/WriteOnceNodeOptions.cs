@@ -90,8 +90,8 @@ public sealed class WriteOnceNodeOptions
     /// most half of a disk.</remarks>
     public long? DiskReserveBytes { get; set; }
 
-    /// <summary>The size of the cache for reads of the node's store, 1 MiB to 64 GiB. Default: null, which is a twentieth of
-    /// the memory.</summary>
+    /// <summary>The size of the cache for reads of the node's store, 1 MiB to 64 GiB. The cache for the rows of states takes up to
+    /// half as much again, and at most 256 MiB. Default: null, which is a twentieth of the memory.</summary>
     public long? BlockCacheBytes { get; set; }
 
     /// <summary>The limit of the store's open files, 32 to 65,536. Default: null, which is a quarter of the process's limit, and at

@@ -94,6 +94,10 @@ public sealed partial class ConversionTests(Installations installed) : IAsyncDis
     /// <summary>Returns the users of first ticks that 0.8 has delivered and recorded.</summary>
     private async Task<List<string>> RingEarlyAsync(ReminderLoad load)
     {
+        // Under its first rules, the machine records no first ticks.
+        await Eventually.IsAsync("0.8 follows its latest rules", async () =>
+            await _nodes.Clients[_silos[0]].GetFromJsonAsync<int>("/reminders/rules") == MachineRules.Latest.Reminders
+        );
         var users = await load.RingAsync(50);
         Assert.NotEmpty(users);
         await Eventually.IsAsync("the first ticks are delivered and recorded", async () =>

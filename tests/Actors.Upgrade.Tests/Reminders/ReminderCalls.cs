@@ -29,6 +29,7 @@ internal static class ReminderCalls
             Task.WhenAll(changes.Select(change => ApplyAsync(app.ServiceProvider, change)))
         );
         app.MapGet("/reminders", () => ReadAllAsync(app.ServiceProvider));
+        app.MapGet("/reminders/rules", () => MachineRules.OfRemindersAsync(app.ServiceProvider));
         app.MapPut("/reminders/conversion", (int? perSecond) => Pace(app.ServiceProvider, perSecond));
     }
 
