@@ -11,7 +11,7 @@ namespace Actors.Storage.RocksDb;
 /// <param name="buffers">Memory that the batches of one thread share.</param>
 internal sealed class RegisterBatch(RegisterDatabase database, SlotSweep sweep, RegisterBatch.Buffers buffers) : IDisposable
 {
-    private readonly Dictionary<string, StateChange> _states = [];
+    private readonly Dictionary<string, StateChange> _states = buffers.States;
     private readonly List<(SlotKey First, SlotKey Below)> _unswept = [];
 
     // The new floors of the logs without a row; in a fill, also the stored ones.
@@ -104,6 +104,7 @@ internal sealed class RegisterBatch(RegisterDatabase database, SlotSweep sweep, 
     public void Dispose()
     {
         database.Rows.EndWrite(_isWritten);
+        _states.Clear();
         _storedFloors?.Dispose();
         _storedRows?.Dispose();
         Records.Dispose();
@@ -248,9 +249,12 @@ internal sealed class RegisterBatch(RegisterDatabase database, SlotSweep sweep, 
         public StateRowBuilder Row { get; } = new();
 
         public ArrayBufferWriter<byte> Record { get; } = new(512);
+
+        /// <summary>Empty between two batches.</summary>
+        public Dictionary<string, StateChange> States { get; } = [];
     }
 
-    private sealed class StateChange
+    internal sealed class StateChange
     {
         /// <summary>The floor that a trim asks for; 0 for none.</summary>
         public long Below { get; set; }

@@ -18,6 +18,7 @@ internal sealed class AcceptorEngine
     private readonly AcceptorMemory _memory;
     private readonly Dictionary<RegisterKey, AcceptorState> _touched = [],
         _changes = [];
+    private readonly List<SlotKey> _trims = [];
     private StoreMark _seen;
     private bool _isRenewed;
     private Exception? _broken;
@@ -211,9 +212,10 @@ internal sealed class AcceptorEngine
         ApplyLists(messages);
         _touched.Clear();
         _changes.Clear();
+        _trims.Clear();
         var replies = new AcceptorReply[messages.Count];
         var chosen = new List<KeyValuePair<RegisterKey, Proposal>>();
-        var (trims, violations) = (new List<SlotKey>(), new List<string>());
+        var violations = new List<string>();
         var (durable, decided) = (false, 0);
         for (var i = 0; i < replies.Length; i++)
         {
@@ -222,7 +224,7 @@ internal sealed class AcceptorEngine
                 continue;
             if (message is Trim)
             {
-                replies[i] = AnswerTrim(key, trims);
+                replies[i] = AnswerTrim(key);
                 continue;
             }
             var state = _touched.GetValueOrDefault(key) ?? _memory.Read(key, (message as Learn)?.Proposal);
@@ -239,7 +241,7 @@ internal sealed class AcceptorEngine
                 continue;
             _touched[key] = next;
             if (message is Accept { Trims: true } && SlotKey.StateSlotBefore(key) is { } version && Holds(version.Key))
-                trims.Add(version);
+                _trims.Add(version);
             if (isAwaited || !IsKept(key, state, next))
                 _changes[key] = next;
             if (next.Chosen is null ? next.Accepted != state.Accepted : next.Chosen != state.Held)
@@ -250,7 +252,7 @@ internal sealed class AcceptorEngine
                 chosen.Add(new(key, value));
         }
         // Refusals wait for the write too: they may rest on a promise made earlier in the same batch.
-        _memory.Write(_changes, durable, trims);
+        _memory.Write(_changes, durable, _trims);
         _memory.Adopt(_touched);
         // They ask the store, so they come after the write.
         for (var i = 0; i < replies.Length; i++)
@@ -259,7 +261,7 @@ internal sealed class AcceptorEngine
         return new AcceptorResult(replies, Mark, chosen, violations) { Decided = decided };
     }
 
-    private AcceptorReply AnswerTrim(RegisterKey key, List<SlotKey> trims)
+    private AcceptorReply AnswerTrim(RegisterKey key)
     {
         if (!SlotKey.TryParse(key, out var below))
             return Learned.Instance;
@@ -274,7 +276,7 @@ internal sealed class AcceptorEngine
             _memory.Journal.Add(below.FloorKey, null);
         if (waits)
             return new NotReady();
-        trims.Add(below);
+        _trims.Add(below);
         if (state is not null)
             KeepDecisionAtFloor(key, state);
         return Learned.Instance;
