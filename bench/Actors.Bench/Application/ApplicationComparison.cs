@@ -32,6 +32,8 @@ internal static class ApplicationComparison
                 },
                 AtMost("row writes for a write", one => one.RowWrites, 3.6, aim: 3.1),
                 AtMost("gets for a write", one => one.Gets, 1.5, aim: 0.5),
+                new("kB that the silos allocate for a write", Capacity, 0, one => one.Allocated / 1e3, 0),
+                new("items of their thread pools", Capacity, 0, one => one.WorkItems, 1),
                 .. Rates.Select(LoadOf).SelectMany(AtRate),
             ]
         );

@@ -104,6 +104,8 @@ internal sealed class ApplicationRun(string[] chosen, BenchSettings settings, Pr
                 System = System,
                 RowWrites = Gain(one => one.RowWrites) / load.Calls,
                 Gets = Gain(one => one.Gets) / load.Calls,
+                Allocated = Gain(one => one.Allocated) / load.Calls,
+                WorkItems = Gain(one => one.WorkItems) / load.Calls,
                 CompileS = Gain(one => one.CompileS),
             };
 

@@ -12,6 +12,8 @@ internal static class SiloTotals
     public static Measurement Read(IServiceProvider services, SiloOrder.Totals order) =>
         (order.OfStore ? OfStore(services) : Measurement.None) with
         {
+            Allocated = GC.GetTotalAllocatedBytes(),
+            WorkItems = ThreadPool.CompletedWorkItemCount,
             CompileS = JitInfo.GetCompilationTime().TotalSeconds,
         };
 

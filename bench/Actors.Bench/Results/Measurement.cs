@@ -60,6 +60,14 @@ internal sealed record Measurement(
     [JsonPropertyName("gets")]
     public double? Gets { get; init; }
 
+    /// <summary>The bytes that the silos allocate for one call.</summary>
+    [JsonPropertyName("allocated")]
+    public double? Allocated { get; init; }
+
+    /// <summary>The work items of the silos' thread pools for one call.</summary>
+    [JsonPropertyName("work_items")]
+    public double? WorkItems { get; init; }
+
     /// <summary>The seconds that the silos spend in the JIT compiler.</summary>
     [JsonPropertyName("compile_s")]
     public double? CompileS { get; init; }

@@ -25,6 +25,8 @@ internal sealed partial class MeasurementJson : JsonSerializerContext
                 Bytes = Short(measurement.Bytes),
                 RowWrites = Short(measurement.RowWrites),
                 Gets = Short(measurement.Gets),
+                Allocated = Short(measurement.Allocated),
+                WorkItems = Short(measurement.WorkItems),
                 CompileS = Short(measurement.CompileS),
             },
             Default.Measurement
