@@ -73,6 +73,9 @@ internal sealed class GuestLoads(IServiceProvider[] silos, GuestLoad load)
         );
         await Task.WhenAll(_deliveries).WaitAsync(TimeSpan.FromMinutes(3), token);
         var (used, calls) = (before is null ? null : await before.EndAsync(token), s_last - first);
+        // All guests share one heap, so the garbage collector would mark these grains during each later load.
+        if (load.Operation == Operation.Reminder)
+            await RemindedUser.DeactivateAllAsync();
         return new(0, "", "", 0, result.OpsPerSecond, result.P50Ms, result.P99Ms)
         {
             Syncs = used?.Syncs / calls,

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Placement;
 
@@ -18,13 +19,31 @@ public sealed class RemindedUser : Grain, IRemindedUser, IRemindable
 
     private static readonly TimeSpan Period = TimeSpan.FromDays(1);
 
+    private static readonly ConcurrentQueue<IGrainContext> Active = [];
+
     private static TimeSpan DueTime => TimeSpan.FromHours(1) + (Period * Random.Shared.NextDouble());
 
     /// <inheritdoc/>
-    public Task RemindAsync() => this.RegisterOrUpdateReminder(Name, DueTime, Period);
+    public Task RemindAsync()
+    {
+        Active.Enqueue(GrainContext);
+        return this.RegisterOrUpdateReminder(Name, DueTime, Period);
+    }
 
     /// <inheritdoc/>
     public Task ReceiveReminder(string reminderName, TickStatus status) => Task.CompletedTask;
+
+    /// <summary>Ends the activations of all users in this process.</summary>
+    internal static async Task DeactivateAllAsync()
+    {
+        var all = Active.ToArray();
+        Active.Clear();
+        await Parallel.ForEachAsync(all, new ParallelOptions { MaxDegreeOfParallelism = Fillers }, (user, token) =>
+        {
+            user.Deactivate(new(DeactivationReasonCode.ApplicationRequested, "The load has ended."), token);
+            return new(user.Deactivated);
+        });
+    }
 
     internal static ReminderEntry EntryOf(int user) =>
         new()
