@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Actors.Bench.Results;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -9,7 +8,7 @@ internal sealed class EachSecond : IScheduledJob
 {
     private const string Name = "each-second";
     private const int Uncounted = 3,
-        Counted = 6;
+        Counted = 9;
 
     private static readonly TimeSpan Rest = TimeSpan.FromSeconds(1);
 
@@ -24,26 +23,37 @@ internal sealed class EachSecond : IScheduledJob
             await Task.Delay(Rest, token);
     }
 
-    /// <summary>The costs of an occurrence: those of some occurrences, less those of as much time without any.</summary>
+    /// <summary>The costs of an occurrence: those of a second with one, less those of a second without any.</summary>
     public static async Task<Measurement> MeasureAsync(IServiceProvider silo, CancellationToken token)
     {
         await silo.GetRequiredService<ISchedules>().ResumeAsync(Name, token);
         await AwaitAsync(s_occurrences + Uncounted, token);
-        var (first, clock, before) = (s_occurrences, Stopwatch.StartNew(), await Costs.BeginAsync(token));
-        await AwaitAsync(first + Counted, token);
-        var (occurrences, time, busy) = (s_occurrences - first, clock.Elapsed, await before.EndAsync(token));
+        var busy = await MedianAsync(() => AwaitAsync(s_occurrences + 1, token), token);
         await PauseAsync(silo, token);
         await Task.Delay(Rest, token);
-        before = await Costs.BeginAsync(token);
-        await Task.Delay(time, token);
-        var idle = await before.EndAsync(token);
-        return Measurement.None with { Syncs = (busy.Syncs - idle.Syncs) / occurrences, Bytes = (busy.Bytes - idle.Bytes) / occurrences };
+        var idle = await MedianAsync(() => Task.Delay(Rest, token), token);
+        return Measurement.None with { Syncs = busy.Syncs - idle.Syncs, Bytes = busy.Bytes - idle.Bytes };
     }
 
     public Task ExecuteAsync(ScheduledAttempt attempt, CancellationToken lost)
     {
         Interlocked.Increment(ref s_occurrences);
         return Task.CompletedTask;
+    }
+
+    /// <summary>In some seconds, a silo reads its reminders, which outweighs all else.</summary>
+    private static async Task<Costs> MedianAsync(Func<Task> second, CancellationToken token)
+    {
+        var seconds = new List<Costs>();
+        while (seconds.Count < Counted)
+        {
+            var before = await Costs.BeginAsync(token);
+            await second();
+            seconds.Add(await before.EndAsync(token));
+        }
+        return new(Median(costs => costs.Syncs), Median(costs => costs.Bytes));
+
+        double Median(Func<Costs, double> of) => seconds.Select(of).Order().ElementAt(Counted / 2);
     }
 
     private static Task AwaitAsync(int occurrences, CancellationToken token) =>
