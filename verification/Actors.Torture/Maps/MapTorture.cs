@@ -132,7 +132,6 @@ internal sealed class MapTorture(IRegisters registers, string name, string path,
             async token =>
             {
                 using var over = CancellationTokenSource.CreateLinkedTokenSource(token);
-                over.CancelAfter(WatchTime * (0.2 + Random.Shared.NextDouble()));
                 await using var map = new KeyValueMap(registers);
                 try
                 {
@@ -149,8 +148,13 @@ internal sealed class MapTorture(IRegisters registers, string name, string path,
                     List<MapCell>? present = after is null ? [] : null;
                     if (after is not null)
                         Add(history, new MapEvent(MapEventKind.Watch, by, Now, Now, after, prefix));
+                    var hasBegun = false;
                     await foreach (var change in watched.WatchAsync(prefix, after, over.Token))
                     {
+                        // On a busy machine, loading the map can take longer than a watch lasts.
+                        if (!hasBegun)
+                            over.CancelAfter(WatchTime * (0.2 + Random.Shared.NextDouble()));
+                        hasBegun = true;
                         if (change.Kind == KeyValueChangeKind.Present)
                         {
                             present!.Add(Cell(new KeyValueEntry(change.Key, change.Item!)));
