@@ -61,6 +61,8 @@ internal static class ProblemNames
         BackgroundStopped = "background-stopped",
         MachineStopped = "machine-stopped",
         MachineWithoutSnapshots = "machine-without-snapshots",
+        NoQuorum = "no-quorum",
+        WritesRefused = "writes-refused",
         NodeNotVoting = "node-not-voting",
         NodeJoining = "node-joining",
         NodeNotAdded = "node-not-added",

@@ -6,6 +6,10 @@ internal static class Amounts
     /// <summary>As in <c>1 state</c> and <c>1,000 states</c>.</summary>
     public static string Of(long count, string noun) => $"{count:N0} {noun}{(count == 1 ? "" : "s")}";
 
+    /// <summary>As in <c>n1, n2 and n3</c>.</summary>
+    public static string OfNames(IReadOnlyList<string> names) =>
+        names.Count < 2 ? string.Concat(names) : $"{string.Join(", ", names.SkipLast(1))} and {names[^1]}";
+
     /// <summary>In two units at most, as in <c>1 d</c> and <c>3 min 20 s</c>.</summary>
     public static string OfTime(TimeSpan time)
     {

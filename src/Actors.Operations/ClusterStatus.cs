@@ -14,8 +14,14 @@ public sealed record ClusterStatus
     /// <summary>Null from a node before 0.6.</summary>
     private readonly IReadOnlyList<string>? _earlierClients;
 
-    /// <summary>What needs attention on any node or guest: of each name the 10 oldest problems, notices last. It may be some seconds old.
-    /// A silo that could not be asked is a problem itself.</summary>
+    /// <summary>What the application can do now, and why: one sentence for people.</summary>
+    public string Headline => Headlines.Of(this).Text;
+
+    /// <summary>What the application can do now, for programs.</summary>
+    public ClusterAvailability Availability => Headlines.Of(this).Availability;
+
+    /// <summary>What needs attention on any node or guest: of each name the 10 oldest problems. The most harmful names come first, and
+    /// notices last. The list may be some seconds old. A silo that could not be asked is a problem itself.</summary>
     public IReadOnlyList<ClusterProblem> Problems
     {
         get => _problems ?? [NotTold];
@@ -71,6 +77,15 @@ public sealed record ClusterStatus
     /// <summary>Whether every node votes in that configuration and has inherited all that it must: then the next change may
     /// begin.</summary>
     public bool Settled { get; init; }
+
+    /// <summary>Whether a change is known to be under way. A node that is merely down also ends <see cref="Settled"/>.</summary>
+    internal bool IsChanging =>
+        !Settled
+        && (
+            FastQuorum > Acceptors
+            || Nodes.Any(node => node.Inherits is not null || node.PlannedZone is not null)
+            || Nodes.All(node => node.Votes)
+        );
 
     /// <summary>The format that the nodes work in.</summary>
     public int Format { get; init; }

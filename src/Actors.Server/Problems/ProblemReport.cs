@@ -29,6 +29,7 @@ internal sealed record ProblemReport(IReadOnlyList<ClusterProblem> Listed, IRead
         var hashes = reports.SelectMany(report => report.Rest).ToLookup(named => named.Key, named => named.Value);
         var all = reports.SelectMany(report => report.Listed).GroupBy(problem => (problem.Name, problem.Subject)).Select(OneOf);
         var ordered = all.OrderBy(problem => problem.IsNotice)
+            .ThenBy(problem => ProblemOrder.RankOf(problem.Name))
             .ThenBy(problem => problem.Name, StringComparer.Ordinal)
             .ThenBy(problem => problem.Since)
             .ThenBy(problem => problem.Subject, StringComparer.Ordinal);
