@@ -30,6 +30,14 @@ public sealed record NodeStatus
     /// <summary>Why it does not vote or did not answer; null if all is well.</summary>
     public string? Problem { get; init; }
 
+    /// <summary>The same in short: without the ids of stores, and without the node's own advice, which ignores the other nodes.
+    /// <see cref="ClusterStatus.Problems"/> has the remedy.</summary>
+    public string? Cause
+    {
+        get => field ?? Problem;
+        init;
+    }
+
     /// <summary>How often it has started; null if its acceptors did not answer.</summary>
     public long? Incarnation { get; init; }
 
