@@ -131,7 +131,8 @@ internal sealed class NodeEndpoints(MembershipHost node)
             : RefuseAndCloseAsync(
                 context,
                 StatusCodes.Status409Conflict,
-                $"This node belongs to cluster '{node.Identity.ClusterId}'. Check ClusterOptions.ClusterId (Orleans:ClusterId)."
+                $"This node belongs to cluster '{node.Identity.ClusterId}'. Check ClusterOptions.ClusterId (Orleans:ClusterId), "
+                    + "and --cluster-id of the servers."
             );
 
     private async Task AnswerAcceptorsAsync(HttpContext context)

@@ -32,6 +32,9 @@ internal sealed class BareNodes : IAsyncDisposable
     /// <summary>What the nodes log that are made from now on.</summary>
     public LogLines Log { get; set; } = new();
 
+    /// <summary>The cluster id of the nodes that are made from now on.</summary>
+    public string ClusterId { get; set; } = "test";
+
     /// <summary>The clock of the nodes that are made from now on.</summary>
     public TimeProvider Time { get; set; } = TimeProvider.System;
 
@@ -120,7 +123,7 @@ internal sealed class BareNodes : IAsyncDisposable
         foreach (var (node, address) in _addresses)
             options.Nodes.Add(node, address);
         configure?.Invoke(options);
-        var settings = new MembershipSettings(name, "test", options, LoggerFactory.Create(logging => logging.AddProvider(Log)), Time);
+        var settings = new MembershipSettings(name, ClusterId, options, LoggerFactory.Create(logging => logging.AddProvider(Log)), Time);
         var open = settings.OpenStore;
         settings = settings with { WrapTransport = WrapTransport, OpenStore = disk is null ? open : () => disk(open()) };
         return new SiloStart(new MembershipHost(settings, stores) { Formats = Formats }, new ServiceCollection().BuildServiceProvider());

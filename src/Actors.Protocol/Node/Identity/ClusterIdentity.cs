@@ -98,9 +98,13 @@ internal sealed record ClusterIdentity(string ClusterId, IReadOnlyList<string> N
                 + "version and the same nodes and acceptors: other stores stay as they are."
         : other.Nodes.Count == 1 && Nodes.Count > 1
             ? $"This node is configured for another cluster than {where}: {difference}. So it does not start. {SingleNode.Growth}"
+        : ClusterId != other.ClusterId
+            ? $"This node is configured for another cluster than {where}: {difference}. So it does not start. A cluster keeps its id, "
+                + $"and its nodes and its application all need that id. If the id is '{other.ClusterId}', start this node with "
+                + $"--cluster-id {other.ClusterId} (actors-node), or with that Orleans:ClusterId."
         : $"This node is configured for another cluster than {where}: {difference}. Two "
             + "layouts could decide differently, so it does not start. Give it the "
-            + "cluster id, nodes and acceptors that the cluster began with; addresses may "
+            + "nodes and acceptors that the cluster began with; addresses may "
             + "change. If the cluster began with wrong ones by mistake, stop all its "
             + "nodes and delete the stores of every one of them, with all that was decided.";
 

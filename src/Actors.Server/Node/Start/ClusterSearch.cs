@@ -47,9 +47,12 @@ internal sealed partial class ClusterSearch(MembershipSettings settings, KnownCl
             cluster.Reconfiguration.OnConfiguration(latest.Configuration);
             return latest.Cluster;
         }
-        return settings.Options.Join && (latest is not null || !known.Any(answer => answer.Cluster.Nodes.Contains(_node)))
-            ? null
-            : _configured.Joined([.. answers.Select(answer => answer.ToAnswer())]);
+        if (settings.Options.Join && (latest is not null || !known.Any(answer => answer.Cluster.Nodes.Contains(_node))))
+            return null;
+        // Refuse before the store is bound to the wrong id. Otherwise the node would not start with the right id either.
+        if (known is [] && answers.FirstOrDefault(answer => answer.IsBound) is { } other)
+            throw new ClusteringException(_configured.Conflict(other.Cluster, $"node '{other.Node}'")!);
+        return _configured.Joined([.. answers.Select(answer => answer.ToAnswer())]);
     }
 
     /// <summary>Whether the cluster of a store has changed its nodes. Then the decided nodes count, and not the configured

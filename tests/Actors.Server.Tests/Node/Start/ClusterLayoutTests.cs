@@ -28,6 +28,22 @@ public sealed class ClusterLayoutTests
         Assert.Null(nodes["n3"].NotVotingReason);
     }
 
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task A_node_without_the_cluster_id_names_the_option_and_starts_with_it(bool isNew)
+    {
+        await using var nodes = new BareNodes();
+        await Task.WhenAll(nodes.Names.Take(isNew ? 2 : 3).Select(name => nodes.StartAsync(name)));
+        if (!isNew)
+            await nodes.StopAsync("n3");
+        nodes.ClusterId = "default";
+        var refusal = await RefusalAsync(nodes.Create("n3"));
+        Assert.Contains("--cluster-id test", refusal);
+        Assert.DoesNotContain("delete the stores", refusal);
+        nodes.ClusterId = "test";
+        await nodes.StartAsync("n3");
+        await Eventually.IsAsync(() => nodes["n3"].NotVotingReason is null);
+    }
+
     [Theory]
     [InlineData(3, 3)]
     [InlineData(4, 3)]
