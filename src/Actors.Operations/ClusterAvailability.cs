@@ -44,6 +44,7 @@ internal static class Headlines
         return (
             ClusterAvailability.Redundant,
             overload is not null ? $"Storage works, with redundancy, but calls wait or are shed: {overload}."
+            : status is { IsFromServer: true, Guests: [] } ? "Storage works, with redundancy, but no guest runs the application."
             : status.ProblemList.NeedsAttention ? "Storage works, with redundancy."
             : "All works."
         );

@@ -14,11 +14,8 @@ public sealed record ClusterStatus
     /// <summary>Null from a node before 0.6.</summary>
     private readonly IReadOnlyList<string>? _earlierClients;
 
-    /// <summary>What the application can do now, and why: one sentence for people.</summary>
-    public string Headline => Headlines.Of(this).Text;
-
-    /// <summary>What the application can do now, for programs.</summary>
-    public ClusterAvailability Availability => Headlines.Of(this).Availability;
+    /// <summary>Null from a node before 0.8.</summary>
+    private readonly IReadOnlyDictionary<string, string>? _guestHosts;
 
     /// <summary>What needs attention on any node or guest: of each name the 10 oldest problems. The most harmful names come first, and
     /// notices last. The list may be some seconds old. A silo that could not be asked is a problem itself.</summary>
@@ -35,6 +32,12 @@ public sealed record ClusterStatus
         init;
     }
 
+    /// <summary>What the application can do now, and why: one sentence for people.</summary>
+    public string Headline => Headlines.Of(this).Text;
+
+    /// <summary>What the application can do now, for programs.</summary>
+    public ClusterAvailability Availability => Headlines.Of(this).Availability;
+
     internal ProblemList ProblemList => new(Problems, MoreProblems);
 
     private ClusterProblem NotTold =>
@@ -47,6 +50,12 @@ public sealed record ClusterStatus
             Detail = "The node that was asked runs release 0.4 or earlier, which has no list of problems.",
             Remedy = FormatRange.UpgradeSteps,
         };
+
+    /// <summary>The version of this library on the node that was asked. Null from nodes before 0.9.</summary>
+    public string? Version { get; init; }
+
+    /// <summary>Whether the node that was asked is a server, which runs no application. False from nodes before 0.9.</summary>
+    public bool IsFromServer { get; init; }
 
     /// <summary>The id of the cluster: <c>ClusterOptions.ClusterId</c>. Null from nodes of earlier versions.</summary>
     public string? ClusterId { get; init; }
@@ -114,8 +123,8 @@ public sealed record ClusterStatus
     /// separated by commas. Empty from nodes before 0.8.</summary>
     public IReadOnlyDictionary<string, string> GuestHosts
     {
-        get => field ?? ReadOnlyDictionary<string, string>.Empty;
-        init;
+        get => _guestHosts ?? ReadOnlyDictionary<string, string>.Empty;
+        init => _guestHosts = value;
     }
 
     /// <summary>The guests that run an earlier release. The next format waits until they have stopped.</summary>
@@ -203,10 +212,20 @@ public sealed record ClusterStatus
     /// <summary>Whether the next format is about to begin.</summary>
     internal bool IsFormatDue => LatestFormat > Format && !FormatHeld && FormatWaitsFor.Count == 0;
 
-    /// <summary>Whether the node that was asked knows nothing of clients and holds, and another one does.</summary>
-    internal bool IsFromEarlierNode => _earlierClients is null && LatestFormat >= FormatRange.Third;
+    /// <summary>Whether another node runs a later release than the node that was asked, which may then ignore its reports.</summary>
+    internal bool IsFromEarlierNode => (_earlierClients is null && LatestFormat >= FormatRange.Third) || LaterNodes.Count > 0;
+
+    /// <summary>The nodes of a later release than the node that was asked. Before 0.9, only its members tell that release.</summary>
+    internal IReadOnlyList<NodeStatus> LaterNodes =>
+        [.. Nodes.Where(node => ReleaseOf(node.Version) > (ReleaseOf(Version) ?? new(0, KnowsProbes ? 8 : 7)))];
+
+    /// <summary>Whether the node that was asked runs 0.8 or later. An earlier one counts on nodes that the others cannot reach.</summary>
+    internal bool KnowsProbes => _guestHosts is not null;
 
     private int? LatestFormat => Nodes.Max(node => node.LatestFormat);
+
+    private static System.Version? ReleaseOf(string? version) =>
+        System.Version.TryParse(version?.Split('-', '+')[0], out var read) ? new(read.Major, read.Minor) : null;
 
     /// <summary>The same with these problems.</summary>
     internal ClusterStatus With(ProblemList list) => this with { Problems = list.Problems, MoreProblems = list.MoreProblems };

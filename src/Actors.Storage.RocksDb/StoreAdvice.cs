@@ -65,8 +65,10 @@ internal static class StoreAdvice
     internal static StoreException Failure(string finding, string advice, Exception? cause = null) =>
         new($"{finding} {advice}", cause) { IsDamage = advice is Damaged or Missing };
 
-    /// <summary>Whether a node's status, which has only a text, reports a damaged store. It chooses a link, and decides nothing.</summary>
-    internal static bool ReportsDamage(string? message) => message?.Contains(Damaged, StringComparison.Ordinal) == true;
+    /// <summary>What a node's status, which has only a text, says about a damaged store, without the advice.</summary>
+    /// <returns>Null if the text reports no damage.</returns>
+    internal static string? FindingOfDamage(string message) =>
+        message.IndexOf(Damaged, StringComparison.Ordinal) is >= 0 and var at ? message[..at].TrimEnd() : null;
 
     /// <summary>Adds the command that rebuilds the node to a finding of damage.</summary>
     /// <returns>Null for any other failure.</returns>

@@ -28,6 +28,13 @@ internal sealed class ClusterRoom(Func<Task<IReadOnlyList<NodeView>>> inspect, T
 
     public static NoQuorumException Refusal(string reason) => new($"{reason} {Advice}") { LacksRoom = true };
 
+    /// <summary>Why writes are refused with these answers of all nodes; null if they are not.</summary>
+    public static string? WhyNot(IReadOnlyList<NodeView> nodes)
+    {
+        string[] low = [.. nodes.Select(node => node.DiskAlmostFull).OfType<string>()];
+        return low.Length >= Math.Min(2, nodes.Count) ? $"New data is refused (disk-almost-full). {string.Join(' ', low)}" : null;
+    }
+
     /// <summary>Proposes if there is room. Otherwise, a register that is decided still tells its winner.</summary>
     public static Task<Outcome> ProposeAsync(
         ILogRegisters registers,
@@ -78,10 +85,8 @@ internal sealed class ClusterRoom(Func<Task<IReadOnlyList<NodeView>>> inspect, T
         try
         {
             var nodes = await inspect().ConfigureAwait(false);
-            string[] low = [.. nodes.Select(node => node.DiskAlmostFull).OfType<string>()];
             _nodes = nodes.Count;
-            return _known =
-                low.Length >= Math.Min(2, nodes.Count) ? $"New data is refused (disk-almost-full). {string.Join(' ', low)}" : null;
+            return _known = WhyNot(nodes);
         }
         catch (Exception)
         {

@@ -146,8 +146,10 @@ internal sealed partial class Prober(
             var remedy =
                 IPAddress.IsLoopback(silo.Endpoint.Address) && !IPAddress.IsLoopback(Silo.SiloAddress.Endpoint.Address)
                     ? $"{peer} has the loopback address {silo.Endpoint.Address}. {OwnAddress.LoopbackRemedy}"
-                    : "Check the firewalls, addresses and certificates of both nodes. Stop no other node meanwhile: silos may be "
-                        + "unable to join while an unreachable node runs.";
+                : reason.Contains("expired", StringComparison.Ordinal)
+                    ? "Renew the expired certificate: copy a new certificate and key over the old ones. Stop no other node meanwhile."
+                : "Check the firewalls, addresses and certificates of both nodes. Stop no other node meanwhile: silos may be "
+                    + "unable to join while an unreachable node runs.";
             return (part, new(peer, silo.Generation, part, detail, remedy));
         }
     }

@@ -2,6 +2,7 @@ using Actors.Infrastructure;
 using Actors.Operations;
 using Actors.Protocol.Node.Identity;
 using Actors.Server.Clustering.Hosting;
+using Actors.Server.Declarations;
 using Actors.Server.Diagnostics;
 using Actors.Server.Hosting;
 using Actors.Server.Http;
@@ -73,6 +74,7 @@ internal sealed class NodeReports(MembershipHost node, ClusterProblems problems,
         return status with
         {
             GuestHosts = node.Paxos.Versions?.Known.HostsOf(status.Guests) ?? [],
+            IsFromServer = problems.IsMember && Silo?.GetService<DeclaredSilos>()?.Own.IsServer() == true,
             FormatHeld = order.IsHeld,
             DespiteClients = order.DespiteClients,
             AwaitsApplicationUntil = order.IsHeld || order.DespiteApplication ? null : status.AwaitsApplicationUntil,

@@ -62,9 +62,11 @@ internal static class StatusView
         var survival = survey.SurvivalWithout([.. down.Union(probes.Unknown)]);
         string[] earlier = [.. shown.Values.SelectMany(node => node.Details?.Earlier ?? []).Distinct().Order(StringComparer.Ordinal)];
         string[] earlierGuests = [.. earlier.Except(layout.Nodes)];
+        var outage = new Outage(nodes, survey);
         return new()
         {
-            Problems = NodeProblems.Of(nodes, down, survey, probes),
+            Problems = NodeProblems.Of(nodes, down, survey, probes, outage, views),
+            Version = NodeDetails.ThisVersion,
             ClusterId = clusterId,
             Acceptors = quorums.Acceptors,
             ClassicQuorum = quorums.Classic,
@@ -85,7 +87,7 @@ internal static class StatusView
                 AnyZone = survival.AnyZone,
             },
             LastBackup = survey.Backups.ToStatus(),
-            Nodes = nodes,
+            Nodes = nodes.ConvertAll(outage.Shown),
             Guests = guests,
             EarlierGuests = earlierGuests,
             EarlierClients = ClientReport.NamesOf(shown.Values.Select(node => node.Details?.Clients), earlierGuests.Length > 0),

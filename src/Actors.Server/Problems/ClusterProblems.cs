@@ -36,7 +36,7 @@ internal sealed class ClusterProblems : ILifecycleParticipant<ISiloLifecycle>
         var list = answers is null
             ? await BorrowAsync(status, cancellationToken)
             : Join(status, await answers.WaitAsync(cancellationToken));
-        return status.With(list);
+        return status.With(ProblemOrder.WithCausesFirst(list));
     }
 
     /// <summary>A node that does not vote is on the list once.</summary>

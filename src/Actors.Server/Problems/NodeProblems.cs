@@ -1,8 +1,8 @@
 using Actors.Infrastructure;
 using Actors.Operations;
 using Actors.Protocol.Node.Identity;
+using Actors.Server.Node;
 using Actors.Server.Transport;
-using Actors.Storage.RocksDb;
 
 namespace Actors.Server.Problems;
 
@@ -13,22 +13,35 @@ internal static class NodeProblems
     /// <param name="down">The nodes of the layout that do not vote.</param>
     /// <param name="survey">The layouts.</param>
     /// <param name="probes">Why nodes that claim to vote are down.</param>
+    /// <param name="outage">Has the advice for the other nodes that are down.</param>
+    /// <param name="views">What the acceptors answer.</param>
     public static IReadOnlyList<ClusterProblem> Of(
         IEnumerable<NodeStatus> nodes,
         IReadOnlyCollection<string> down,
         ClusterSurvey survey,
-        ProbeVerdict probes
+        ProbeVerdict probes,
+        Outage outage,
+        IReadOnlyList<NodeView> views
     )
     {
         var now = DateTimeOffset.UtcNow;
+        // A node that cannot sync still claims to vote. One that fails other probes keeps its open connections.
+        var unable = views
+            .Where(view => view is not { Answers: true, Problem: null })
+            .Select(view => view.Node)
+            .Union(from faulty in probes.Faulty where faulty.Value.Part == ProbeFault.Disk select faulty.Key);
+        Finding?[] ofStorage =
+        [
+            survey.Registers.SpareWithout([.. unable]) < 0 ? outage.NoQuorum() : null,
+            ClusterRoom.WhyNot(views) is { } full ? new(ProblemNames.WritesRefused, "the cluster", full, DiskReserve.Remedy) : null,
+        ];
         Finding?[] ofCluster = [.. new ZoneProblems(survey, down).Find(), Fragile(survey), .. BackupProblems.Find(survey, now)];
         return
         [
+            .. from finding in ofStorage.OfType<Finding>() select ProblemReport.ProblemOf(finding, now),
             .. from node in nodes
             where !node.Votes
-            let finding = probes.Faulty.TryGetValue(node.Name, out var fault)
-                ? Faulty(node, fault)
-                : NotVoting(node, survey.Statuses.GetValueOrDefault(node.Name))
+            let finding = probes.Faulty.TryGetValue(node.Name, out var fault) ? Faulty(node, fault) : outage.NotVoting(node)
             select ProblemReport.ProblemOf(finding, now, node.Name),
             .. from finding in ofCluster.OfType<Finding>() select ProblemReport.ProblemOf(finding, now),
         ];
@@ -41,19 +54,6 @@ internal static class NodeProblems
             fault.Detail,
             fault.Remedy,
             fault.Since
-        );
-
-    private static Finding NotVoting(NodeStatus node, MembershipNodeStatus? status) =>
-        new(
-            ProblemNames.NodeNotVoting,
-            node.Name,
-            node.Inherits is { } inherits ? $"The node {inherits}".TrimEnd('.') + '.' : node.Problem ?? "The node does not answer.",
-            node.Inherits is not null ? "Wait until the node has copied all its data, and stop no other node meanwhile."
-                : StoreAdvice.ReportsDamage(node.Problem) ? "See \"A store is damaged\" in docs/recovery.md."
-                : node.Answers ? "If that lasts, see \"A node does not vote\" in docs/recovery.md."
-                : "Start the node, or check the network. If its disk is lost, start it on an empty disk, then run 'actors replace "
-                    + $"{node.Name}'.",
-            status?.Details?.RefusesSince ?? status?.LastAlive
         );
 
     /// <summary>A layout that tolerates no failure, or fewer than it seems. The membership has acceptors of its own, and some clusters

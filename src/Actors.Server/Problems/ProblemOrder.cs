@@ -1,3 +1,4 @@
+using Actors.Operations;
 using static Actors.Infrastructure.ProblemNames;
 
 namespace Actors.Server.Problems;
@@ -17,12 +18,13 @@ internal static class ProblemOrder
         DiskNearlyFull,
         CertificateExpiring,
         UnderReplicated,
-        // A silo fails the application's calls.
+        // A silo fails the application's calls, or is silent.
         ProviderReplaced,
         CallsRefused,
         SiloRefused,
         OrleansChanged,
         Overloaded,
+        ProblemsUnknown,
         BackgroundStopped,
         SettingRejected,
         DataStranded,
@@ -46,9 +48,46 @@ internal static class ProblemOrder
         BackupOld,
     ];
 
+    private static readonly string[] FollowFromNoQuorum =
+    [
+        UnderReplicated,
+        Overloaded,
+        BackgroundStopped,
+        ReminderDelayed,
+        StreamDelayed,
+        ScheduleOverdue,
+        FeedBehind,
+        BackupOld,
+        BackupMissing,
+        SweepBehind,
+        PurgeWaiting,
+        CleanupBehind,
+        CompactionOverdue,
+        ScrubOverdue,
+        ZonesWaiting,
+        ProblemsUnknown,
+    ];
+
+    /// <summary>Replaces the remedy of each consequence, which cannot help while its cause lasts.</summary>
+    public static ProblemList WithCausesFirst(ProblemList list)
+    {
+        var hasQuorum = list.CountOf(NoQuorum) == 0;
+        var down = list.Problems.Where(problem => problem.Name == NodeNotVoting).Select(problem => problem.Subject).ToHashSet();
+        return list with { Problems = [.. list.Problems.Select(OfLaggard).Select(OfOutage)] };
+
+        ClusterProblem OfLaggard(ClusterProblem problem) =>
+            problem.Name == UnderReplicated && down.Contains(problem.Subject)
+                ? problem with
+                {
+                    Detail = $"Node {problem.Subject} does not vote, so confirmed writes have one copy fewer.",
+                    Remedy = $"Resolve {NodeNotVoting} first. The node then catches up by itself.",
+                }
+                : problem;
+
+        ClusterProblem OfOutage(ClusterProblem problem) =>
+            hasQuorum || !FollowFromNoQuorum.Contains(problem.Name) ? problem : problem with { Remedy = $"Resolve {NoQuorum} first." };
+    }
+
     /// <summary>The lowest rank comes first. Housekeeping and the names of later releases share a rank.</summary>
-    public static int RankOf(string name) =>
-        name == ProblemsUnknown ? int.MaxValue
-        : Array.IndexOf(First, name) is >= 0 and var rank ? rank
-        : First.Length;
+    public static int RankOf(string name) => Array.IndexOf(First, name) is >= 0 and var rank ? rank : First.Length;
 }

@@ -22,6 +22,7 @@ namespace Actors.Server.Transport;
 /// <param name="Zone">The zone in its settings; null if they name none, or it did not answer.</param>
 /// <param name="Configuration">The configuration that its stores are in; null if it did not answer.</param>
 /// <param name="Stores">The names of its stores; null if it did not answer, or runs 0.5 or an earlier release.</param>
+/// <param name="IsFresh">Whether it answered, and its stores have never voted.</param>
 internal sealed record MembershipNodeStatus(
     string Node,
     bool Answers,
@@ -39,5 +40,6 @@ internal sealed record MembershipNodeStatus(
     DateTimeOffset? LastAlive = null,
     string? Zone = null,
     ClusterConfiguration? Configuration = null,
-    IReadOnlyList<string>? Stores = null
+    IReadOnlyList<string>? Stores = null,
+    bool IsFresh = false
 );

@@ -117,11 +117,10 @@ internal sealed class NodeClient(
         if (response.IsSuccessStatusCode)
             return await response.Content.ReadAsByteArrayAsync(cancellationToken);
         var reason = await response.Content.ReadAsStringAsync(cancellationToken);
-        // A conflict is a refusal that an operator reads, and the internal route would only distract.
-        var source =
-            response.StatusCode == HttpStatusCode.Conflict
-                ? $"{request.RequestUri?.Authority} refuses:"
-                : $"{request.RequestUri}: {(int)response.StatusCode}";
+        // An operator reads these refusals, and the internal route would only distract.
+        var source = response.StatusCode is HttpStatusCode.Conflict or HttpStatusCode.ServiceUnavailable
+            ? $"{request.RequestUri?.Authority} refuses:"
+            : $"{request.RequestUri}: {(int)response.StatusCode}";
         throw new HttpRequestException($"{source} {reason}", null, response.StatusCode);
     }
 

@@ -112,7 +112,8 @@ internal sealed record NodeDescription(
             Details: Details,
             Zone: Zone,
             Configuration: Configuration,
-            Stores: Stores
+            Stores: Stores,
+            IsFresh: IsFresh
         );
 }
 

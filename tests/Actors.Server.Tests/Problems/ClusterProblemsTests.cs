@@ -61,7 +61,14 @@ public sealed class ClusterProblemsTests
         Assert.Equal((0, 0), (gauge["state-refused warning"], gauge["layout-fragile notice"]));
 
         await Task.WhenAll(nodes.KillAsync("n1"), nodes.KillAsync("n3"));
-        string[] rest = ["node-not-voting n1 n1", "node-not-voting n3 n3", $"stream-delayed all {Guest},n2", .. all[2..]];
+        string[] rest =
+        [
+            "no-quorum the cluster ",
+            "node-not-voting n1 n1",
+            "node-not-voting n3 n3",
+            $"stream-delayed all {Guest},n2",
+            .. all[2..],
+        ];
         Assert.Equal(lists[0].Single(IsOfWeb).Since, (await UntilAsync(Guest, rest)).Single(IsOfWeb).Since);
 
         static bool IsOfWeb(ClusterProblem problem) => problem.Subject == "web";

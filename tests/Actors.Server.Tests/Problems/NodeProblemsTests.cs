@@ -43,7 +43,8 @@ public sealed class NodeProblemsTests
             [("n2", "Its store is damaged.", Monday), ("n3", "The node does not answer.", Monday.AddDays(1))],
             StatusView
                 .Of("c", new ClusterLayout(["n1", "n2", "n3"], 3), views, statuses, [])
-                .Problems.Select(problem => (problem.Subject, problem.Detail, problem.Since))
+                .Problems.Where(problem => problem.Name == ProblemNames.NodeNotVoting)
+                .Select(problem => (problem.Subject, problem.Detail, problem.Since))
         );
     }
 

@@ -336,8 +336,8 @@ internal sealed partial class StartEngine
     private StartStep Refuse(string reason)
     {
         reason +=
-            $" If the store is lost permanently, start the node with an empty data directory and run {ReplaceCommand}: it inherits what "
-            + "the other nodes hold.";
+            " If the store is lost permanently, and a majority of the nodes has its stores, start the node with an empty data directory "
+            + $"and run {ReplaceCommand}: it inherits what the other nodes hold. Otherwise 'actors status' has the next step.";
         _gate.Close(reason);
         return new StartStep.Refuses(reason);
     }
