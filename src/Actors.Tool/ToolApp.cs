@@ -57,7 +57,7 @@ internal sealed class ToolApp(Terminal terminal, TimeProvider time, Func<string,
         var root = new ToolCommand(
             Name,
             "Operates the cluster of any application with UseWriteOnce.",
-            "status --node 10.0.0.1:7100",
+            "status --node 10.0.0.1:7100,10.0.0.2:7100,10.0.0.3:7100",
             "replace n2 --node 10.0.0.1:7100",
             "backup /backups/monday",
             "state get cart/ada"

@@ -18,7 +18,7 @@ internal sealed class ToolOptions(Func<string, string?> environment)
         new("--node")
         {
             Description =
-                "A node and its base port; the other nodes are discovered from it. Give several for failover. "
+                "Nodes and their base ports, separated by commas. One of them must be up; the other nodes are discovered from it. "
                 + $"Also from {NodeVariable}.",
             HelpName = "HOST:PORT",
             Recursive = true,
@@ -27,7 +27,8 @@ internal sealed class ToolOptions(Func<string, string?> environment)
                 environment(NodeVariable) is { Length: > 0 } nodes
                     ? Read(result, nodes.Split(',', StringSplitOptions.TrimEntries))
                     : s_here,
-            CustomParser = result => Read(result, result.Tokens.SelectMany(token => token.Value.Split(','))),
+            CustomParser = result =>
+                Read(result, result.Tokens.SelectMany(token => token.Value.Split(',', StringSplitOptions.TrimEntries))),
         };
 
     public Option<double> Timeout { get; } = Seconds("--timeout", "Timeout of a register call, in seconds.", 15);

@@ -56,7 +56,9 @@ internal sealed class ToolRunner(ToolOptions options, Terminal terminal, TimePro
             ? _hasTls
                 ? "Either the nodes do not use TLS, or they have certificates of another authority than --tls-ca."
                 : "If the cluster uses TLS, give --tls-ca, --tls-cert and --tls-key."
-            : $"Give the address of a node that runs with --node HOST:PORT, or in {ToolOptions.NodeVariable}.";
+            : $"If other nodes run, list all nodes: --node HOST:PORT,HOST:PORT,HOST:PORT, or the same in {ToolOptions.NodeVariable}. "
+                + "Otherwise start the nodes with their data. Only if all disks are lost, start them with the option Restore, and run "
+                + "'actors restore BACKUP'.";
 
     /// <summary>Who asks, for the log of the nodes. With TLS they know it from the certificate.</summary>
     private static string Name { get; } = Encoding.ASCII.GetString(Encoding.ASCII.GetBytes($"{UserName()}@{Environment.MachineName}"));

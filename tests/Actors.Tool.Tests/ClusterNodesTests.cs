@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using System.Text.Json;
 using Actors.Operations;
 using Microsoft.AspNetCore.Http;
 
@@ -50,13 +51,7 @@ public sealed class ClusterNodesTests : IAsyncLifetime
             if (told++ > 0)
                 context.Abort();
             else
-                await context.Response.WriteAsJsonAsync(
-                    StatusOf(_n1, _n2) with
-                    {
-                        Settled = false,
-                    },
-                    System.Text.Json.JsonSerializerOptions.Web
-                );
+                await context.Response.WriteAsJsonAsync(StatusOf(_n1, _n2) with { Settled = false }, JsonSerializerOptions.Web);
         };
         Assert.Equal(0, await _tool.RunAsync("remove", "n3", "--node", _n1.Address));
         Assert.Contains(_n2.Asked, asked => asked.StartsWith("GET cluster ", StringComparison.Ordinal));
@@ -77,8 +72,75 @@ public sealed class ClusterNodesTests : IAsyncLifetime
     {
         Assert.Equal(3, await _tool.RunAsync("status", "--node", "127.0.0.1:1"));
         Assert.Contains("127.0.0.1:3", _tool.Error, StringComparison.Ordinal);
-        Assert.Contains("--node HOST:PORT", _tool.Error, StringComparison.Ordinal);
+        Assert.Contains("--node HOST:PORT,HOST:PORT", _tool.Error, StringComparison.Ordinal);
         Assert.Equal(2, await _tool.RunAsync("status", "--node", "nonsense"));
+    }
+
+    [Fact]
+    public async Task A_follower_whose_only_node_is_down_asks_for_the_list()
+    {
+        using var backups = new TempDirectory();
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
+        var follower = _tool.App.RunAsync(
+            ["backup", backups.Path, "--follow", "--node", $"127.0.0.1:{FreePorts.Cluster(1).Split(':')[1]}"],
+            stop.Token
+        );
+        await Eventually.IsAsync(() => _tool.Error.Contains("will try again", StringComparison.Ordinal));
+        await stop.CancelAsync();
+        await follower;
+        Assert.Contains("--node HOST:PORT,HOST:PORT", _tool.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_node_that_is_cut_off_does_not_speak_for_the_cluster()
+    {
+        _n1.Status = StatusOf(_n1, _n2) with { Decides = false };
+        Assert.Equal(0, await _tool.RunAsync("status", "--node", _n1.Address));
+        _n2.Status = StatusOf(_n1, _n2) with { Decides = false };
+        Assert.Equal(3, await _tool.RunAsync("status", "--node", _n1.Address));
+        Assert.StartsWith("Storage calls fail", _tool.Output, StringComparison.Ordinal);
+    }
+
+    /// <summary>Only the upgraded node knows of the problem. 0.7 and 0.8 have one format.</summary>
+    [Theory]
+    [InlineData("0.7.0", "0.8.0", true, "node-unreachable")]
+    [InlineData("0.8.0", "0.9.0-dev+abc", true, "node-unreachable")]
+    [InlineData("0.9.1", "0.10.0", true, "node-unreachable")]
+    [InlineData("0.7.0", "0.9.0", false, "problems-unknown")]
+    [InlineData("0.8.0", "0.9.0", false, null)]
+    [InlineData("0.9.0", "0.9.1", true, null)]
+    public async Task During_an_upgrade_a_check_asks_the_latest_release(string asked, string other, bool otherAnswers, string? problem)
+    {
+        var status = StatusOf(_n1, _n2);
+        status = status with { Nodes = [status.Nodes[0] with { Version = asked }, status.Nodes[1] with { Version = other }] };
+        var unreachable = new ClusterProblem
+        {
+            Name = "node-unreachable",
+            Subject = "n1",
+            Since = default,
+            Silos = [],
+            Detail = "",
+            Remedy = "",
+        };
+        Answer(_n1, asked, status);
+        Answer(_n2, other, status with { Problems = [unreachable] });
+        if (!otherAnswers)
+            _n2.Answers["GET cluster"] = FakeNode.Problem(StatusCodes.Status503ServiceUnavailable, "not-ready", "It stops.");
+
+        var (exitCode, json) = await _tool.RunJsonAsync("status", "--check", "--node", _n1.Address);
+
+        var names = json.GetProperty("problems").EnumerateArray().Select(found => found.GetProperty("name").GetString());
+        Assert.Equal((problem is null ? 0 : 1, problem), (exitCode, names.SingleOrDefault()));
+
+        static void Answer(FakeNode node, string version, ClusterStatus status)
+        {
+            var json = JsonSerializer.SerializeToNode(status with { Version = version }, JsonSerializerOptions.Web)!.AsObject();
+            if (version[2] is '7' or '8')
+                json.Remove("version");
+            if (version[2] is '7')
+                json.Remove("guestHosts");
+            node.Answers["GET cluster"] = context => context.Response.WriteAsJsonAsync(json);
+        }
     }
 
     /// <summary>A port with TLS ends a connection without it.</summary>

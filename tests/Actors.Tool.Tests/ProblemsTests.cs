@@ -26,19 +26,20 @@ public sealed class ProblemsTests : IAsyncLifetime
     public ValueTask DisposeAsync() => _node.DisposeAsync();
 
     [Fact]
-    public async Task The_status_begins_with_the_problems()
+    public async Task The_problems_follow_the_first_line()
     {
         _node.Status = With(Delayed, Fragile) with { MoreProblems = new Dictionary<string, int> { [Delayed.Name] = 7 } };
         Assert.Equal(0, await _tool.RunAsync("status"));
         Assert.Equal(
             [
+                "The application works without redundancy: the cluster has one node.",
                 "8 problems, 1 notice:",
                 "  stream-delayed: [red]orders\\u202e, since 2027-03-04 05:06:07 UTC, on n1, web",
                 "    It waits.",
                 "    Look.",
                 "  stream-delayed: 7 more",
             ],
-            _tool.Output.Split('\n')[..5]
+            _tool.Output.Split('\n')[..6]
         );
         var first = (await _tool.RunJsonAsync("status")).Json.EnumerateObject().First();
         Assert.Equal(("problems", "stream-delayed"), (first.Name, first.Value[0].GetProperty("name").GetString()));

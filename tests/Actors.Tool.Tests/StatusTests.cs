@@ -34,6 +34,36 @@ public sealed class StatusTests : IAsyncLifetime
         Assert.Equal(0.5, json.GetProperty("nodes")[0].GetProperty("share").GetDouble());
     }
 
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task Only_a_change_is_called_unsettled_and_a_node_is_explained_once(bool inherits)
+    {
+        var down = new NodeStatus
+        {
+            Name = "n2",
+            State = NodeState.Refusing,
+            Problem = "Its cause. Its remedy.",
+            Inherits = inherits ? new() : null,
+        };
+        var problem = new ClusterProblem
+        {
+            Name = "node-not-voting",
+            Subject = "n2",
+            Since = default,
+            Silos = [],
+            Detail = "Its cause.",
+            Remedy = "Its remedy.",
+        };
+        _node.Status = ClusterNodesTests.StatusOf(_node) with
+        {
+            Settled = false,
+            Nodes = [new() { Name = "n1" }, down],
+            Problems = [problem],
+        };
+        Assert.Equal(0, await _tool.RunAsync("status"));
+        Assert.Equal(inherits, _tool.Output.Contains("not settled yet", StringComparison.Ordinal));
+        Assert.Equal(2, _tool.Output.Split("Its cause.").Length);
+    }
+
     [Fact]
     public async Task Nothing_is_claimed_for_a_node_of_an_earlier_release()
     {

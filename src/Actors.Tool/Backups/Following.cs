@@ -34,7 +34,19 @@ internal sealed class Following(Runner runner, ParseResult parsed) : IProgress<B
         }
         return Answer.Printed.Noting("Stopped. The same command continues the backups.");
 
-        Task<IBackupNode> ConnectAsync(CancellationToken _) => Task.FromResult<IBackupNode>(new BackupRoute(cluster));
+        async Task<IBackupNode> ConnectAsync(CancellationToken cancellationToken)
+        {
+            try
+            {
+                await cluster.FindAsync(cancellationToken);
+                return new BackupRoute(cluster);
+            }
+            catch (UnreachableException exception)
+            {
+                // The follower goes on, so the failure never reaches the runner.
+                throw new UnreachableException($"{exception.Message} {runner.RemedyOf(exception)}".TrimEnd(), exception);
+            }
+        }
     }
 
     public void Report(BackupEvent value)

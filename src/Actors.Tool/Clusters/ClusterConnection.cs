@@ -36,7 +36,7 @@ internal sealed class ClusterConnection : IRegisterConnection
             ' ',
             from node in (await _cluster.AskAsync(node => node.GetStatusAsync(cancellationToken), cancellationToken)).Nodes
             where node.Problem is not null
-            select $"{node.Name}: {node.Problem}"
+            select $"{node.Name}: {node.Cause}"
         );
 
     public ValueTask DisposeAsync()

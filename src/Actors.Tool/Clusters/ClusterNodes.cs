@@ -89,7 +89,7 @@ internal sealed class ClusterNodes(
         throw problems.OfType<RefusedException>().FirstOrDefault()
             ?? (Exception)
                 new UnreachableException(
-                    string.Join(' ', problems.Select(problem => problem.Message).Distinct()),
+                    $"No node answers. {string.Join(' ', problems.Select(problem => problem.Message).Distinct())}",
                     problems[0].InnerException
                 );
     }

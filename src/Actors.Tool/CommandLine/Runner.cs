@@ -46,6 +46,17 @@ internal abstract class Runner(Option<bool> json, Terminal terminal, TimeProvide
 
     public bool AsJson(ParseResult parsed) => parsed.GetValue(json);
 
+    /// <summary>What to do if no node answers; empty if the exception says it.</summary>
+    public string RemedyOf(UnreachableException exception) =>
+        exception.GetBaseException() switch
+        {
+            InvalidCredentialException => "",
+            AuthenticationException refusal
+                when refusal.Message.Contains(nameof(X509ChainStatusFlags.NotTimeValid), StringComparison.Ordinal) =>
+                "The certificate of the node, or of an authority above it, has expired or is not valid yet.",
+            _ => AdviceOn(exception),
+        };
+
     /// <summary>Connects to the registers of the cluster.</summary>
     /// <exception cref="UnreachableException">No node answers.</exception>
     protected abstract Task<IRegisterConnection> ConnectAsync(ParseResult parsed, CancellationToken cancellationToken);
@@ -124,18 +135,7 @@ internal abstract class Runner(Option<bool> json, Terminal terminal, TimeProvide
         }
         catch (UnreachableException exception)
         {
-            return Failures.Of(
-                exception,
-                exception.GetBaseException() switch
-                {
-                    // The message has the remedy.
-                    InvalidCredentialException => "",
-                    AuthenticationException refusal
-                        when refusal.Message.Contains(nameof(X509ChainStatusFlags.NotTimeValid), StringComparison.Ordinal) =>
-                        "The certificate of the node, or of an authority above it, has expired or is not valid yet.",
-                    _ => AdviceOn(exception),
-                }
-            );
+            return Failures.Of(exception, RemedyOf(exception));
         }
         catch (Exception exception)
         {

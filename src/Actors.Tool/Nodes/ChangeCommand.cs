@@ -108,7 +108,7 @@ internal sealed record ChangeCommand(
         {
             { Votes: true } => null,
             { Inherits: { } inherits } => $"{name} {inherits}",
-            { Problem: { } problem } => $"{name} does not vote yet: {problem}",
+            { Cause: { } cause } => $"{name} does not vote yet: {cause}",
             _ => $"{name} does not vote yet.",
         };
 

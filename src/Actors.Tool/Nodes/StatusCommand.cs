@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Actors.Infrastructure;
 using Actors.Operations;
 using Spectre.Console;
 
@@ -17,8 +18,8 @@ internal static class StatusCommand
         var check = new Option<bool>("--check") { Description = "Exit code 1 if there is a problem other than a notice." };
         var command = new ToolCommand(
             "status",
-            "Show the cluster's problems, epoch, acceptors and format, the state of each node, the progress of a change, and the "
-                + "number of guests. Exit code 3 if registers have no quorum.",
+            "Show what the application can do now, the problems and their remedies, the state of each node, the progress of a change, "
+                + "and the guests. Exit code 3 if registers have no quorum.",
             $"{program.Prefix}status",
             $"{program.Prefix}status --check",
             $"{program.Prefix}status --watch",
@@ -95,6 +96,20 @@ internal static class StatusCommand
         }
     }
 
-    private static async Task<ClusterStatus> AskAsync(IClusterAccess cluster, CancellationToken cancellationToken) =>
-        (await LatestNode.FindAsync(cluster, cancellationToken)).Status;
+    private static async Task<ClusterStatus> AskAsync(IClusterAccess cluster, CancellationToken cancellationToken)
+    {
+        var (_, status) = await LatestNode.FindAsync(cluster, cancellationToken);
+        if (status is not { KnowsProbes: false, LaterNodes: [var later, ..] })
+            return status;
+        var unknown = new ClusterProblem
+        {
+            Name = ProblemNames.ProblemsUnknown,
+            Subject = "the fault tolerance",
+            Since = later.VotesSince ?? DateTimeOffset.UtcNow,
+            Silos = [],
+            Detail = "The node that was asked runs 0.7 or earlier, and ignores the failed probes of upgraded nodes. None of those answers.",
+            Remedy = $"Ask {later.Name} with --node, and stop no node meanwhile.",
+        };
+        return status with { Problems = [.. status.Problems.Append(unknown).OrderBy(problem => problem.IsNotice)] };
+    }
 }

@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Actors.Operations;
 using Spectre.Console;
 using Spectre.Console.Rendering;
@@ -13,11 +14,11 @@ internal static class StatusTable
     {
         var lines = new List<IRenderable>
         {
+            new Text(VisibleText.Of(status.Headline), new Style(ColorOf(status.Availability), decoration: Decoration.Bold)),
             ProblemLines.Of(status.ProblemList),
             Line(
-                $"epoch {status.Epoch}, {(status.Settled ? "" : "not settled yet, ")}"
+                $"epoch {status.Epoch}, {(status.IsChanging ? "not settled yet, " : "")}"
                     + $"{status.Acceptors} {(status.Acceptors == 1 ? "acceptor" : "acceptors")}, format {status.Format}"
-                    + (status.Decides ? "" : ". Too few nodes vote: registers have no quorum.")
             ),
         };
         if (status is { Decides: true, Survives: { } survives })
@@ -40,8 +41,8 @@ internal static class StatusTable
         // Below the table: a problem takes several lines, and would leave the other columns no room.
         lines.AddRange(
             from node in status.Nodes
-            let waits = node.Inherits?.ToString() ?? node.Problem
-            where waits is not null && !status.Problems.Any(problem => problem.Subject == node.Name && problem.Detail == waits)
+            let waits = node.Inherits?.ToString() ?? node.Cause
+            where waits is not null && !status.Problems.Any(problem => problem.Subject == node.Name && IsOfNode(problem))
             select Line($"{node.Name}: {waits}")
         );
         lines.AddRange(
@@ -62,6 +63,16 @@ internal static class StatusTable
             lines.Add(Line(next));
         return new Rows(lines);
     }
+
+    private static bool IsOfNode(ClusterProblem problem) => problem.Name is ProblemNames.NodeNotVoting or ProblemNames.NodeUnreachable;
+
+    private static Color ColorOf(ClusterAvailability availability) =>
+        availability switch
+        {
+            ClusterAvailability.Redundant => Color.Default,
+            ClusterAvailability.WithoutRedundancy => Color.Yellow,
+            _ => Color.Red,
+        };
 
     private static string VerifiedText(NodeStatus node, DateTimeOffset now) =>
         node.VerifiedAt is { } at ? $"{node.Name} {Amounts.OfTime(now > at ? now - at : TimeSpan.Zero)} ago" : $"{node.Name} unknown";
