@@ -11,19 +11,27 @@ using Actors.Server.Hosting;
 using Actors.Server.Node;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 
 namespace Actors.Server.Tests;
 
-/// <summary>Five acceptors by host name, of which one can fail in part. Like a stateful firewall, a closed port refuses only new
+/// <summary>Nodes that are all acceptors, of which one can fail in part. Like a stateful firewall, a closed port refuses only new
 /// connections.</summary>
-internal sealed class AilingNodes(bool hasTls) : IAsyncDisposable
+internal sealed class AilingNodes(bool hasTls, int count = 5) : IAsyncDisposable
 {
     public const string Ailing = "n1";
 
     private readonly ManualResetEventSlim _diskResumes = new();
     private readonly TestCertificates _certificates = new();
+    private IServiceProvider? _ailing;
 
-    public NodeSet Nodes { get; } = new(5);
+    public NodeSet Nodes { get; } = new(count);
+
+    /// <summary>Whether the nodes have host names. Only then can the port of the cluster transport be closed.</summary>
+    public bool HasNames { get; init; } = true;
+
+    /// <summary>Whether <see cref="BeforeSync"/> runs. Such a store has only the basic operations.</summary>
+    public bool HasFaultyDisk { get; init; } = true;
 
     /// <summary>Runs before each synced write, with the name of the store.</summary>
     public Action<string> BeforeSync { get; set; } = _ => { };
@@ -36,13 +44,30 @@ internal sealed class AilingNodes(bool hasTls) : IAsyncDisposable
     /// <summary>How many probes of Orleans' ports the ailing node has begun.</summary>
     public int Probes { get; private set; }
 
-    public Task StartAsync() => Nodes.StartAsync((silo, node) => Configure(silo.UseWriteOnce(o => Nodes.Fill(o, node)), node));
+    public Task StartAsync() => Nodes.StartAsync(node => Build(node));
+
+    public IHost Build(string node, Action<ISiloBuilder>? configure = null)
+    {
+        var host = NodeSet.Build(builder =>
+            builder.UseOrleans(silo =>
+            {
+                Configure(silo.UseWriteOnce(o => Nodes.Fill(o, node)), node);
+                configure?.Invoke(silo);
+            })
+        );
+        if (node == Ailing)
+            _ailing = host.Services;
+        return host;
+    }
+
+    /// <summary>Writes the files of a new certificate; null without TLS.</summary>
+    public ClusterTlsOptions? TlsOf(ClusterRole role, string name) => hasTls ? _certificates.Write(_certificates.Of(role, name)) : null;
 
     public Task StartGuestAsync(string guest) => Nodes.StartGuestAsync(guest, silo => Configure(silo, guest));
 
     public void HangDisk(params string[] stores)
     {
-        foreach (var (_, store) in Nodes.Services(Ailing).GetRequiredService<MembershipHost>().Cluster.Reconfiguration.Stores.All)
+        foreach (var (_, store) in _ailing!.GetRequiredService<MembershipHost>().Cluster.Reconfiguration.Stores.All)
             store.WriteTimeMax = TimeSpan.FromSeconds(2);
         BeforeSync = store => _diskResumes.Wait(stores.Contains(store) ? Timeout.Infinite : 0);
     }
@@ -52,10 +77,16 @@ internal sealed class AilingNodes(bool hasTls) : IAsyncDisposable
         {
             var brief = _certificates.Authority.Issue(new(ClusterRole.Node, Ailing), [], DateTimeOffset.UtcNow, TimeSpan.FromSeconds(2));
             _certificates.Write(brief);
-            var own = Nodes.Services(Ailing).FindCertificates()!;
+            var own = _ailing!.FindCertificates()!;
             own.ReadAgain();
             return Task.FromResult(own.Own.Thumbprint == brief.Thumbprint);
         });
+
+    public void RenewCertificate()
+    {
+        TlsOf(ClusterRole.Node, Ailing);
+        _ailing!.FindCertificates()!.ReadAgain();
+    }
 
     public void Heal()
     {
@@ -80,11 +111,11 @@ internal sealed class AilingNodes(bool hasTls) : IAsyncDisposable
 
     private void Configure(ISiloBuilder silo, string name)
     {
-        var (services, tls) = (silo.Services, hasTls ? _certificates.Write(_certificates.Of(ClusterRole.Node, name)) : null);
+        var (services, tls) = (silo.Services, TlsOf(ClusterRole.Node, name));
         silo.UseWriteOnce(o =>
         {
-            (o.Acceptors, o.Tls, o.StartTimeout) = (5, tls, Hang.OfWait);
-            foreach (var node in Nodes.Nodes.Keys)
+            (o.Acceptors, o.Tls, o.StartTimeout) = (count, tls, Hang.OfWait);
+            foreach (var node in Nodes.Nodes.Keys.Where(_ => HasNames))
                 o.Nodes[node] = $"{node}:{PortOf(node)}";
         });
         // With no node to spare, one pause of a busy machine would look like a lost quorum.
@@ -100,7 +131,7 @@ internal sealed class AilingNodes(bool hasTls) : IAsyncDisposable
             new Firewall((IConnectionFactory)sockets.KeyedImplementationFactory!(provider, key), Pass)
         );
         services.AddSingleton(new ProbeSettings { Interval = TimeSpan.FromSeconds(hasTls ? 4 : 1), EchoAsync = EchoAsync });
-        if (name != Ailing)
+        if (name != Ailing || !HasFaultyDisk)
             return;
         Decorate<RegisterStoreFactory>(services, open => node => new Disk(open(node), () => BeforeSync("registers")));
         Decorate<MembershipSettings>(services, real =>
