@@ -13,6 +13,8 @@ internal static class Silence
         failure switch
         {
             TimeoutException or OperationCanceledException => "Timeout",
+            HttpProtocolException when failure.Message.Contains(nameof(SocketsHttpHandler.KeepAlivePingDelay), StringComparison.Ordinal) =>
+                "Timeout",
             SocketException { SocketErrorCode: SocketError.ConnectionRefused } => "Connection refused",
             HttpIOException { HttpRequestError: HttpRequestError.ResponseEnded } => "Connection closed",
             HttpRequestException { StatusCode: HttpStatusCode.MisdirectedRequest } => Stranger,

@@ -80,8 +80,18 @@ internal static class NodeCalls
     public static string ReasonOf(string node, Exception failure)
     {
         var message = failure.Message.Split('\n')[0].TrimEnd();
-        return IsSilence(failure) ? $"Node {node} does not answer ({Silence.ReasonOf(failure)})."
+        return IsSilence(failure) ? $"Node {node} does not answer ({CauseOf(failure)})."
             : message.Contains($"'{node}'", StringComparison.Ordinal) ? message
             : $"{node}: {message}";
     }
+
+    /// <summary>Why a call has no answer, in a few words and without a period. Orleans' own messages have the addresses of silos, the whole
+    /// request, and the names of further exceptions.</summary>
+    public static string CauseOf(Exception failure) =>
+        failure.GetBaseException() switch
+        {
+            SiloUnavailableException => "Its silo is not active",
+            OrleansException => "Its silo cannot be reached",
+            _ => Silence.ReasonOf(failure),
+        };
 }

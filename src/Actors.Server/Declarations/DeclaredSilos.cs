@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using Actors.Protocol.Declarations;
-using Actors.Runtime;
 using Actors.Server.Calls;
 using Orleans.Metadata;
 
@@ -117,7 +116,7 @@ internal sealed class DeclaredSilos(
     private static string ReasonOf(Exception failure) =>
         failure is not JsonException && FilterCheck.RefusalOf(failure) is { } refusal
             ? $"{refusal.Detail} {refusal.Remedy}"
-            : Silence.ReasonOf(failure);
+            : NodeCalls.CauseOf(failure);
 
     /// <summary>Waits for that of a silo that has just joined.</summary>
     private async Task<GrainManifest> ManifestOfAsync(SiloAddress silo, CancellationToken cancellationToken)

@@ -21,7 +21,9 @@ internal sealed class ClusterFigures(
     public async Task<IReadOnlyList<NodeReport>> AskAsync(CancellationToken cancellationToken = default) =>
         [
             .. from reply in await NodeCalls.AskAllAsync(Nodes, AskAsync, options.Value.MessageTimeout, time, cancellationToken)
-            select new NodeReport(reply.Node, reply.Problem ?? reply.Value!.NotVotingReason, reply.Value),
+            select reply.Failure is { } failure
+                ? new NodeReport(reply.Node, $"Node {reply.Node} does not answer ({NodeCalls.CauseOf(failure)}).", null)
+                : new NodeReport(reply.Node, reply.Value!.NotVotingReason, reply.Value),
         ];
 
     /// <summary>A guest knows those that it is configured with.</summary>

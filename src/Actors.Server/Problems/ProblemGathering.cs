@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Actors.Infrastructure;
-using Actors.Runtime;
 using Actors.Server.Calls;
 using Actors.Server.Membership;
 using Actors.Server.Transport;
@@ -52,7 +51,7 @@ internal sealed class ProblemGathering(
             ?? new Finding(
                 ProblemNames.ProblemsUnknown,
                 name,
-                $"This silo is a member of the cluster, but does not answer ({Silence.ReasonOf(reply.Failure!)}), so the list lacks "
+                $"This silo is a member of the cluster, but does not answer ({NodeCalls.CauseOf(reply.Failure!)}), so the list lacks "
                     + "its problems.",
                 "Check whether the silo runs, is overloaded or is cut off, and read its log."
             );

@@ -36,6 +36,20 @@ public sealed class NodeCallsTests
             };
     }
 
+    [Fact]
+    public void A_missed_ping_is_a_timeout() =>
+        Assert.Equal(
+            "Timeout",
+            NodeCalls.CauseOf(new HttpProtocolException(1, "No response to a ping within the configured KeepAlivePingDelay.", null))
+        );
+
+    [Fact]
+    public void A_reason_has_none_of_the_text_of_Orleans() =>
+        Assert.Equal(
+            "Node n2 does not answer (Its silo cannot be reached).",
+            NodeCalls.ReasonOf("n2", new Orleans.Runtime.Messaging.ConnectionFailedException("Unable to connect to S127.0.0.1:7101:158"))
+        );
+
     [Fact(Timeout = Hang.AfterMs)]
     public async Task The_cancellation_of_the_caller_is_no_failure_of_a_node()
     {
