@@ -20,6 +20,10 @@ public sealed class TroubledStreamTests(StreamCluster cluster)
         await other.ExpectAsync(0);
         await DelayedAsync(stream, "The class 'numbered' subscribes to the stream, but has no grain for its key.");
         await Eventually.IsAsync("the gauge shows the lag", () => Task.FromResult(MeasureLag() > 0));
+        var figures = cluster.Silos.Services("n1").GetRequiredService<Server.Diagnostics.ISiloFigures>();
+        await Eventually.IsAsync("the dashboard's figures have the lag", async () =>
+            (await figures.AskAsync(default)).Any(silo => silo.Figures?.StreamLag > TimeSpan.Zero)
+        );
 
         await cluster.StopAgentAsync(Patient);
         await cluster.StartAgentAsync(Patient);

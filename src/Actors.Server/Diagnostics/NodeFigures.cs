@@ -65,4 +65,28 @@ internal sealed record NodeFigures(
 /// <param name="UpTo">The upper bound.</param>
 /// <param name="Count">The number of calls.</param>
 [GenerateSerializer, Immutable, Alias("actors.duration-bucket")]
-internal readonly record struct DurationBucket([property: Id(0)] TimeSpan UpTo, [property: Id(1)] long Count);
+internal readonly record struct DurationBucket([property: Id(0)] TimeSpan UpTo, [property: Id(1)] long Count)
+{
+    /// <summary>The calls between two counts.</summary>
+    public static List<DurationBucket> Between(IReadOnlyList<DurationBucket> earlier, IReadOnlyList<DurationBucket> later)
+    {
+        var before = earlier.ToDictionary(bucket => bucket.UpTo, bucket => bucket.Count);
+        return
+        [
+            .. later
+                .Select(bucket => bucket with { Count = bucket.Count - before.GetValueOrDefault(bucket.UpTo) })
+                .Where(bucket => bucket.Count > 0),
+        ];
+    }
+
+    /// <summary>Null without a call.</summary>
+    /// <param name="buckets">Shortest first.</param>
+    public static TimeSpan? Percentile(List<DurationBucket> buckets, double share)
+    {
+        var rank = share * buckets.Sum(bucket => bucket.Count);
+        foreach (var bucket in buckets)
+            if ((rank -= bucket.Count) <= 0)
+                return bucket.UpTo;
+        return null;
+    }
+}

@@ -40,13 +40,13 @@ internal sealed record NodeRates(
             return null;
         var seconds = (later.Uptime - earlier.Uptime).TotalSeconds;
         var (fast, classic) = (later.FastDecisions - earlier.FastDecisions, later.ClassicDecisions - earlier.ClassicDecisions);
-        var durations = Difference(earlier.Durations, later.Durations);
+        var durations = DurationBucket.Between(earlier.Durations, later.Durations);
         return new NodeRates(
             (fast + classic) / seconds,
             (later.Decided - earlier.Decided) / seconds,
             Mean(fast, fast + classic),
-            Percentile(durations, 0.5),
-            Percentile(durations, 0.99),
+            DurationBucket.Percentile(durations, 0.5),
+            DurationBucket.Percentile(durations, 0.99),
             Mean((later.StoreWriteTime - earlier.StoreWriteTime).TotalSeconds, later.StoreWrites - earlier.StoreWrites) is { } write
                 ? TimeSpan.FromSeconds(write)
                 : null,
@@ -63,24 +63,4 @@ internal sealed record NodeRates(
     }
 
     private static double? Mean(double sum, long count) => count > 0 ? sum / count : null;
-
-    private static List<DurationBucket> Difference(IReadOnlyList<DurationBucket> earlier, IReadOnlyList<DurationBucket> later)
-    {
-        var before = earlier.ToDictionary(bucket => bucket.UpTo, bucket => bucket.Count);
-        return
-        [
-            .. later
-                .Select(bucket => bucket with { Count = bucket.Count - before.GetValueOrDefault(bucket.UpTo) })
-                .Where(bucket => bucket.Count > 0),
-        ];
-    }
-
-    private static TimeSpan? Percentile(List<DurationBucket> buckets, double share)
-    {
-        var rank = share * buckets.Sum(bucket => bucket.Count);
-        foreach (var bucket in buckets)
-            if ((rank -= bucket.Count) <= 0)
-                return bucket.UpTo;
-        return null;
-    }
 }

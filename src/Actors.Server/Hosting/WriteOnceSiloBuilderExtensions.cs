@@ -135,6 +135,7 @@ public static class WriteOnceSiloBuilderExtensions
         builder.AddOutgoingGrainCallFilter<ForeignStreamAgents>();
         builder.AddIncomingGrainCallFilter<GrainMoves>();
         builder.Services.AddSingleton<IClusterFigures, ClusterFigures>();
+        SiloFigures.Add(builder.Services);
         builder.Services.AddPlacementDirector<NodePlacement, NodePlacementDirector>();
         builder.Services.AddOptions<LoggerFilterOptions>().PostConfigure<TimeProvider>(RepeatedLines.LeaveOut);
         PlacementRetries.Quieten(builder.Services);

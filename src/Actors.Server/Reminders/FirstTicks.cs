@@ -37,7 +37,10 @@ internal sealed class FirstTicks
             }
             _ticks.Remove((row.Grain, row.Name));
             known?.End();
-            return isOwed ? _ticks[(row.Grain, row.Name)] = new(row.Grain, row.Name, row.Version, row.IsNew) { SeenAt = moment } : null;
+            if (!isOwed)
+                return null;
+            var owed = new FirstTick(row.Grain, row.Name, row.Version, row.IsNew) { SeenAt = moment, DueAt = row.Schedule.StartAt };
+            return _ticks[(row.Grain, row.Name)] = owed;
         }
     }
 
@@ -76,6 +79,9 @@ internal sealed class FirstTick(GrainId grain, string name, long version, bool i
     public string Name => name;
 
     public long Version => version;
+
+    /// <summary>The stored start of the reminder, in UTC.</summary>
+    public DateTime DueAt { get; init; }
 
     /// <summary>The last moment at which the table had this tick to come: see <see cref="FirstTicks.NewMoment"/>.</summary>
     public long SeenAt { get; set; }

@@ -2,6 +2,7 @@ using System.Runtime.ExceptionServices;
 using Actors.Server.Calls;
 using Actors.Server.Timelines;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 using Orleans.Serialization.Invocation;
 
@@ -15,6 +16,7 @@ namespace Actors.Server.Reminders;
 internal sealed class TickDelivery(
     WriteOnceReminderTable table,
     TickProblems problems,
+    LateTicks late,
     IServiceProvider silo,
     IHostApplicationLifetime process,
     [OwnClock] TimeProvider time
@@ -35,6 +37,7 @@ internal sealed class TickDelivery(
     /// <summary>Comes before the application's filters, so that it sees their exceptions, and each repeat passes them.</summary>
     public static void Add(IServiceCollection silo)
     {
+        silo.TryAddSingleton<LateTicks>();
         var drill = silo.FirstOrDefault(static service => !service.IsKeyedService && service.ImplementationType == typeof(DrillCalls));
         silo.Insert(drill is null ? 0 : silo.IndexOf(drill) + 1, ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, TickDelivery>());
     }
@@ -64,9 +67,11 @@ internal sealed class TickDelivery(
             return Task.CompletedTask;
         }
         return table.FirstTicks.Find(context.TargetId, (string)context.Request.GetArgument(0)!) is { IsDelivered: false } first
-            ? SendFirstAsync(context, first, ((TickStatus)context.Request.GetArgument(1)!).Period)
+            ? SendFirstAsync(context, first, StatusOf(context).Period)
             : SendLaterAsync(context);
     }
+
+    private static TickStatus StatusOf(IOutgoingGrainCallContext tick) => (TickStatus)tick.Request.GetArgument(1)!;
 
     private async Task SendFirstAsync(IOutgoingGrainCallContext context, FirstTick first, TimeSpan period)
     {
@@ -91,6 +96,7 @@ internal sealed class TickDelivery(
     {
         var mark = new FirstTickMark(first.Version, silo.GetRequiredService<ILocalSiloDetails>().SiloAddress);
         mark.Set(first.Grain, mayBeSlow: true);
+        using var delivery = late.Follow(StatusOf(context), first.DueAt);
         for (var pause = PauseMin; ; pause = 2 * pause < pauseMax ? 2 * pause : pauseMax)
         {
             try
@@ -114,6 +120,7 @@ internal sealed class TickDelivery(
                     throw;
                 }
                 problems.OnFailed(first, exception);
+                delivery.OnLate();
                 mark.Set(first.Grain, mayBeSlow: exception is TimeoutException || IsRejection(exception));
             }
             var isOwed = await IsOwedAfterAsync(first, pause);
@@ -145,6 +152,7 @@ internal sealed class TickDelivery(
 
     private async Task SendLaterAsync(IOutgoingGrainCallContext context)
     {
+        using var delivery = late.Follow(StatusOf(context));
         for (var pause = PauseMin; ; pause *= 2)
         {
             try
@@ -156,6 +164,7 @@ internal sealed class TickDelivery(
                 when (IsRejection(exception) && pause <= LaterPauseMax && !process.ApplicationStopping.IsCancellationRequested)
             {
                 // The grain had a silo that does not answer any more, or that is overloaded.
+                delivery.OnLate();
             }
             await Task.Delay(pause, time, process.ApplicationStopping).ConfigureAwait(Quietly);
             if (await IsUnregisteredAsync(context))

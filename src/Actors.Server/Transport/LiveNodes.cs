@@ -29,10 +29,12 @@ internal sealed class LiveNodes(IClusterMembershipService membership)
     public IReadOnlyList<string> GuestsIn(ClusterManifest cluster) =>
         [
             .. Current()
-                .Where(silo => cluster.Silos.GetValueOrDefault(silo.Value)?.Grains.ContainsKey(Acceptor) == false)
+                .Where(silo => cluster.Silos.GetValueOrDefault(silo.Value) is { } manifest && IsGuest(manifest))
                 .Select(silo => silo.Key)
                 .Order(StringComparer.Ordinal),
         ];
+
+    public static bool IsGuest(GrainManifest silo) => !silo.Grains.ContainsKey(Acceptor);
 
     private Dictionary<string, SiloAddress> Current()
     {

@@ -46,6 +46,7 @@ public sealed class WireNamesTests
     [Theory]
     [InlineData(typeof(Data.IDataService), "Actors.Server.Data.IDataService")]
     [InlineData(typeof(Declarations.IDeclarationService), "Actors.Server.Declarations.IDeclarationService")]
+    [InlineData(typeof(Diagnostics.IFiguresService), "Actors.Server.Diagnostics.IFiguresService")]
     [InlineData(typeof(Features.IFeatureService), "Actors.Server.Features.IFeatureService")]
     [InlineData(typeof(Feeds.IFeedService), "Actors.Server.Feeds.IFeedService")]
     [InlineData(typeof(Handover.IHandoverService), "Actors.Server.Handover.IHandoverService")]

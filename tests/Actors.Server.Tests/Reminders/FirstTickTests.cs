@@ -61,6 +61,8 @@ public sealed class FirstTickTests
         await SetAsync(cluster.Grains("n1"), sleepers);
 
         await AssertEachBeganOnceAsync(table, sleepers);
+        var late = cluster.Services("n1").GetRequiredService<Diagnostics.ApplicationMeter>().Read().LateTicks;
+        Assert.InRange(late, Filters.Length, sleepers.Length);
 
         Task SendHome(IOutgoingGrainCallContext call)
         {

@@ -219,7 +219,8 @@ public abstract class ReminderTableTests : IAsyncDisposable
         await using var silo = new ServiceCollection().AddSingleton<IReminderTable>(_one).AddSingleton(_one).BuildServiceProvider();
         var process = new ApplicationLifetime(NullLogger<ApplicationLifetime>.Instance);
         var time = new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromSeconds(1) };
-        var delivery = new TickDelivery(_one, new(time, NullLogger<TickDelivery>.Instance), silo, process, time);
+        var late = new Calls.LateTicks();
+        var delivery = new TickDelivery(_one, new(time, NullLogger<TickDelivery>.Instance), late, silo, process, time);
         var tick = DispatchProxy.Create<IOutgoingGrainCallContext, Tick>();
         var sending = delivery.Invoke(tick);
         while (!sending.IsCompleted)
@@ -229,6 +230,7 @@ public abstract class ReminderTableTests : IAsyncDisposable
         }
         await sending;
         Assert.Equal(sent, ((Tick)(object)tick).Sent);
+        Assert.Equal((1, 1), late.Counts);
 
         // A silo that stops does not wait.
         process.StopApplication();
@@ -287,6 +289,8 @@ public abstract class ReminderTableTests : IAsyncDisposable
     public class TickRequest : DispatchProxy
     {
         protected override object? Invoke(MethodInfo? targetMethod, object?[]? args) =>
-            targetMethod!.Name == nameof(IInvokable.GetInterfaceType) ? typeof(IRemindable) : "reminder";
+            targetMethod!.Name == nameof(IInvokable.GetInterfaceType) ? typeof(IRemindable)
+            : args is [1] ? default(TickStatus)
+            : "reminder";
     }
 }
