@@ -15,6 +15,7 @@ public static class DashboardEndpointRouteBuilderExtensions
     /// Shows the cluster of this silo in a browser: nodes and their figures, leaders, locks, schedules, streams, registers and logs. Its
     /// buttons steer schedules, and send events again that a subscription did not take, or remove them. Operators also see the states of
     /// grains, reminders, the map, and what fills the disk. It loads nothing from another host.
+    /// This process keeps the application's figures of the last hour, also while no page is open.
     /// <code>
     /// app.MapWriteOnceDashboard("/cluster", o => o.OperatorPolicy = "operators").RequireAuthorization("staff");
     /// </code>

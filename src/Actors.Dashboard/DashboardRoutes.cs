@@ -21,6 +21,7 @@ internal sealed class DashboardRoutes(RouteGroupBuilder group, Sources sources, 
         group.MapGet(PageAddresses.Files + "{file}", DashboardFiles.Find);
 
         Get(PageAddresses.Cluster, ClusterAsync);
+        Get(PageAddresses.Rounds, visit => ShowFiguresAsync<RoundsPage>(visit, sources.Status.GetAsync(), []));
         Get(PageAddresses.Locks, visit => visit.ShowAsync<LocksPage>());
         Get(PageAddresses.Schedules, visit => visit.ShowAsync<SchedulesPage>());
         Get(PageAddresses.Streams, visit => visit.ShowAsync<StreamsPage>());
@@ -42,24 +43,27 @@ internal sealed class DashboardRoutes(RouteGroupBuilder group, Sources sources, 
         Post(PageAddresses.Reminders, OperationRole.Editor, Editing.RemoveReminderAsync);
     }
 
-    /// <summary>The history changes each second, so the page is rendered while it is held.</summary>
     private async Task<IResult> ClusterAsync(Visit visit)
     {
-        var asked = sources.Feeds.GetAsync();
-        var (status, problem) = await sources.Status.GetAsync().WaitAsync(visit.Context.RequestAborted);
-        var (feeds, _) = await asked.WaitAsync(visit.Context.RequestAborted);
+        var status = sources.Status.GetAsync();
+        var (feeds, _) = await sources.Feeds.GetAsync().WaitAsync(visit.Context.RequestAborted);
+        return await ShowFiguresAsync<ClusterPage>(visit, status, new() { [nameof(ClusterPage.Feeds)] = feeds });
+    }
+
+    /// <summary>The history changes each second, so the page is rendered while it is held.</summary>
+    private async Task<IResult> ShowFiguresAsync<TPage>(
+        Visit visit,
+        Task<(ClusterStatus?, string?)> asked,
+        Dictionary<string, object?> parameters
+    )
+        where TPage : FiguresPage
+    {
+        var (status, problem) = await asked.WaitAsync(visit.Context.RequestAborted);
+        (parameters[nameof(FiguresPage.Status)], parameters[nameof(FiguresPage.Problem)]) = (status, problem);
         return await sources.History.ShowAsync(
             sources.Services.GetRequiredService<IClusterFigures>(),
-            history =>
-                visit.ShowAsync<ClusterPage>(
-                    parameters: new()
-                    {
-                        [nameof(ClusterPage.History)] = history,
-                        [nameof(ClusterPage.Status)] = status,
-                        [nameof(ClusterPage.Problem)] = problem,
-                        [nameof(ClusterPage.Feeds)] = feeds,
-                    }
-                ),
+            sources.Services.GetRequiredService<ISiloFigures>(),
+            history => visit.ShowAsync<TPage>(parameters: new(parameters) { [nameof(FiguresPage.History)] = history }),
             visit.Context.RequestAborted
         );
     }

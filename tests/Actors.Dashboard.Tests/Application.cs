@@ -53,6 +53,7 @@ public sealed class Application : IAsyncLifetime
         builder.Logging.ClearProviders().AddProvider(Log).AddFilter("Microsoft", LogLevel.Warning);
         builder.WebHost.UseUrls(Url);
         builder.Services.AddSingleton<IClusterFigures>(Cluster);
+        builder.Services.AddSingleton<ISiloFigures>(Cluster);
         builder.Services.AddSingleton<IClusterInspector>(Cluster);
         builder.Services.AddSingleton<IClusterOperator>(Cluster);
         builder.Services.AddSingleton<IRegisters>(Registers);

@@ -22,29 +22,63 @@ public sealed partial class DashboardTests(Application application)
     {
         application.Cluster.Nodes = [("n1", null), ("n2", null), ("n3", $"Node 'n3' does not answer. {Attack}")];
         // The two nodes that answer learn the same 300 registers a second. An earlier test's status may still overrule the card of n1.
-        var page = await UntilAsync(
-            "/cluster",
-            "of 3 nodes answer</dt><dd>2<",
-            "per second</dt><dd>300<",
-            "data-status=\"n3-Silent\"",
-            "data-node=\"n1\" data-how=\"votes\""
-        );
+        var rounds = await UntilAsync("/cluster/rounds", "of 3 nodes answer</dt><dd>2<", "per second</dt><dd>300<");
+        var page = await UntilAsync("/cluster", "data-status=\"n3-Silent\"", "data-node=\"n1\" data-how=\"votes\"");
         Assert.Contains("data-node=\"n3\" data-how=\"does not answer\"", page, StringComparison.Ordinal);
-        Assert.Contains("data-skips=\"n1-n3-skips\"", page, StringComparison.Ordinal);
-        Assert.Matches("(?s)<h1>.*>1 problem</h2>.*data-problem=\"node-not-voting\".*since 1970-01-01.*nodes answer", page);
+        Assert.Contains("data-skips=\"n1-n3-skips\"", rounds, StringComparison.Ordinal);
+        Assert.Matches(
+            "(?s)without redundancy: n3.*>1 problem</h2>.*data-problem=\"node-not-voting\".*since 1970-01-01.*The application<",
+            page
+        );
         Assert.Matches("(?s)Fault tolerance: zone zone-n3, but no node elsewhere.*2 of 3 nodes have moved", page);
         Assert.Matches("(?s)data-zone=\"zone-n1\".*>n1<.*>50 %<.*>n2 moves to b<.*data-zone=\"zone-n3\".*tone-bad\">n3 silent<", page);
         Assert.Matches("(?s)Background jobs.*>cleanup<.*>n3<.*>half<.*does not answer", page);
         Assert.Contains("data-epoch=\"7\"", page, StringComparison.Ordinal);
         Assert.Contains("Rollback to 0.8 is no longer possible", page, StringComparison.Ordinal);
-        Assert.DoesNotContain("<script>alert", page, StringComparison.Ordinal);
+        Assert.DoesNotContain("<script>alert", page + rounds, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_front_page_has_the_work_of_guests_and_no_rounds()
+    {
+        application.Cluster.Nodes = [("n1", null), ("n2", null), ("n3", null)];
+        var page = await UntilAsync("/cluster", "data-status=\"n3-Voting\"", "data-node=\"n3\" data-how=\"votes\"");
+        string[] figures = ["0", "–", "–", "0", "4", "35", "7 ms", "7 ms", "2", "3 s"];
+        Assert.Equal(figures, page.All("class=\"now[^\"]*\">([^<]*)<"));
+        Assert.Equal(figures, Assert.Single(page.All("data-silo=\"g1\"(.*?)</section>")).All("<dd[^>]*>([^<]*)<"));
+        Assert.Single(page.All("data-silo=\"old\"(.*?)</section>")).Says("from release 0.9 on");
+        Assert.Single(page.All("data-node=\"n1\"(.*?)</section>")).Says("5.2 MB").Lacks("p99");
+        page.Says("The numbers lack old.").Lacks("Fast-round", "Suspected nodes");
+        (await _http.GetStringAsync(page.Link("Rounds"))).Says("Fast-round", "Suspected nodes");
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("/rounds")]
+    public async Task In_an_outage_the_first_line_says_so_and_each_card_has_the_cause(string part)
+    {
+        application.Cluster.Nodes = [("n1", null), ("n2", MadeUpCluster.LostDisk), ("n3", "Connection refused.")];
+        var page = await UntilAsync(
+            $"/cluster{part}",
+            "Storage calls fail: n2 and n3 do not vote",
+            "data-node=\"n1\" data-how=\"votes\"",
+            "data-node=\"n2\" data-how=\"does not vote\"",
+            "data-node=\"n3\" data-how=\"does not answer\""
+        );
+        Assert.Equal([MadeUpCluster.LostDisk, "Connection refused."], page.All("class=\"why\">([^<]*)<"));
+        page.Lacks("some registers");
+
+        application.Cluster.Nodes = [("n1", "Gone."), ("n2", "Gone."), ("n3", "Gone.")];
+        await UntilAsync($"/cluster{part}", "Storage calls fail on this silo: no node answers.");
+        await UntilAsync("/cluster", "No node answers guest", "Start the nodes that are down");
     }
 
     [Fact]
     public async Task The_card_of_a_node_that_its_peers_cannot_reach_is_not_green()
     {
         application.Cluster.Nodes = [("n1", MadeUpCluster.Unreachable), ("n2", null), ("n3", null)];
-        var page = await UntilAsync("/cluster", "of 3 nodes answer</dt><dd>3<", "data-status=\"n1-Refusing\"");
+        await UntilAsync("/cluster/rounds", "of 3 nodes answer</dt><dd>3<");
+        var page = await UntilAsync("/cluster", "data-status=\"n1-Refusing\"");
         Assert.Contains("data-node=\"n1\" data-how=\"does not vote\"", page, StringComparison.Ordinal);
     }
 
@@ -52,13 +86,15 @@ public sealed partial class DashboardTests(Application application)
     public async Task Fifty_nodes_have_a_row_each_and_a_chosen_one_its_plots()
     {
         application.Cluster.Nodes = [.. Enumerable.Range(1, 50).Select(i => ($"n{i}", (string?)null))];
-        var page = await UntilAsync("/cluster?node=n17", "of 50 nodes answer");
+        var page = await UntilAsync("/cluster/rounds?node=n17", "of 50 nodes answer");
         Assert.Equal(50, Row().Count(page));
         Assert.Contains("id=\"node-n17\"", page, StringComparison.Ordinal);
         Assert.DoesNotContain("id=\"node-n18\"", page, StringComparison.Ordinal);
-        Assert.Contains("href=\"/cluster?node=n18\"", page, StringComparison.Ordinal);
+        Assert.Contains("href=\"/cluster/rounds?node=n18\"", page, StringComparison.Ordinal);
         Assert.Contains("<strong>n3</strong> is suspected by n1, n2", page, StringComparison.Ordinal);
         Assert.True(page.Length < 100_000, $"It has {page.Length} characters, every second.");
+        page = await UntilAsync("/cluster", "data-node=\"n50\"");
+        Assert.True(page.Length < 100_000, $"The front page has {page.Length} characters, every second.");
     }
 
     [Fact]
@@ -168,6 +204,7 @@ public sealed partial class DashboardTests(Application application)
 
     [Theory]
     [InlineData("")]
+    [InlineData("/rounds")]
     [InlineData("/locks")]
     [InlineData("/schedules")]
     [InlineData("/streams")]

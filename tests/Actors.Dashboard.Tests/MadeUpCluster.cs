@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Net;
 using Actors.Operations;
 using Actors.Protocol.Register;
 using Actors.Server.Clustering;
@@ -7,15 +8,20 @@ using Actors.Server.Diagnostics;
 namespace Actors.Dashboard.Tests;
 
 /// <summary>What nodes would report, made up by a test.</summary>
-internal sealed class MadeUpCluster : IClusterFigures, IClusterInspector, IClusterOperator
+internal sealed class MadeUpCluster : IClusterFigures, ISiloFigures, IClusterInspector, IClusterOperator
 {
-    private int _looks;
+    private int _looks,
+        _siloLooks,
+        _minutes;
 
     /// <summary>The nodes; those with a problem do not answer.</summary>
     public IReadOnlyList<(string Node, string? Problem)> Nodes { get; set; } = [("n1", null), ("n2", null), ("n3", null)];
 
     /// <summary>A node with this problem answers, and does not know of the problem.</summary>
     public const string Unreachable = "Its peers cannot reach its silo port.";
+
+    /// <summary>A node with this problem runs no silo, and tells the problem in the status.</summary>
+    public const string LostDisk = "It has lost its disk.";
 
     public ConcurrentDictionary<string, IReadOnlyList<AcceptorView>> Acceptors { get; } = [];
 
@@ -26,10 +32,39 @@ internal sealed class MadeUpCluster : IClusterFigures, IClusterInspector, IClust
         var look = Interlocked.Increment(ref _looks);
         return Task.FromResult<IReadOnlyList<NodeReport>>([
             .. Nodes.Select(node =>
-                node.Problem is null or Unreachable ? new NodeReport(node.Node, null, Figures(look)) : new(node.Node, node.Problem, null)
+                node.Problem is null or Unreachable ? new NodeReport(node.Node, null, Figures(look)) : new(node.Node, "No figures.", null)
             ),
         ]);
     }
+
+    /// <summary>The nodes are servers. One guest does all the work, and another one runs an earlier release.</summary>
+    Task<IReadOnlyList<SiloReport>> ISiloFigures.AskAsync(CancellationToken cancellationToken)
+    {
+        var look = Interlocked.Increment(ref _siloLooks);
+        var idle = ApplicationFigures.None with { Span = TimeSpan.FromSeconds(look) };
+        return Task.FromResult<IReadOnlyList<SiloReport>>([
+            new("g1", AddressOf(1), IsGuest: true, WorkOf(look, failed: 2 * look)),
+            new("old", AddressOf(2), IsGuest: true, null),
+            .. Nodes.Select((node, i) => new SiloReport(node.Node, AddressOf(3 + i), IsGuest: false, idle)),
+        ]);
+    }
+
+    /// <summary>The late reminders count the questions.</summary>
+    public Task<ApplicationRates?> AskMinuteAsync(CancellationToken cancellationToken) =>
+        Task.FromResult(ApplicationRates.Of(WorkOf(60, failed: 0) with { LateTicks = Interlocked.Increment(ref _minutes) }));
+
+    public static SiloAddress AddressOf(int port) => SiloAddress.New(IPAddress.Loopback, port, 1);
+
+    /// <summary>35 writes a second, of 7 ms each.</summary>
+    public static ApplicationFigures WorkOf(int second, int failed) =>
+        new(
+            TimeSpan.FromSeconds(second),
+            new([], 0),
+            new([new(TimeSpan.FromMilliseconds(7), 35 * second)], failed),
+            4,
+            0,
+            TimeSpan.FromSeconds(3)
+        );
 
     public Task<IReadOnlyList<AcceptorView>> GetAcceptorsAsync(RegisterKey key, CancellationToken cancellationToken = default) =>
         Task.FromResult(
@@ -39,55 +74,57 @@ internal sealed class MadeUpCluster : IClusterFigures, IClusterInspector, IClust
     public Task<IReadOnlyList<NodeView>> GetNodesAsync(CancellationToken cancellationToken = default) => throw new NotSupportedException();
 
     public Task<ClusterStatus> GetStatusAsync(CancellationToken cancellationToken = default) =>
-        Task.FromResult(
-            new ClusterStatus
-            {
-                Problems =
-                [
-                    .. from node in Nodes
-                    where node.Problem is not null
-                    select new ClusterProblem
-                    {
-                        Name = "node-not-voting",
-                        Subject = node.Problem,
-                        Since = DateTimeOffset.UnixEpoch,
-                        Silos = [node.Problem],
-                        Detail = node.Problem,
-                        Remedy = node.Problem,
-                    },
-                ],
-                Epoch = 7,
-                Format = 16,
-                Decides = true,
-                Survives = new() { Zones = ["zone-n3"] },
-                Nodes =
-                [
-                    .. Nodes.Select(node => new NodeStatus
-                    {
-                        Name = node.Node,
-                        Zone = $"zone-{node.Node}",
-                        PlannedZone = node.Node == "n2" ? "b" : $"zone-{node.Node}",
-                        Share = 0.5,
-                        BackgroundJobs = node.Problem is null
-                            ? null
-                            :
-                            [
-                                new()
-                                {
-                                    Name = "cleanup",
-                                    Progress = "half",
-                                    LastError = node.Problem,
-                                },
-                            ],
-                        State =
-                            node.Problem is null ? NodeState.Voting
-                            : node.Problem is Unreachable ? NodeState.Refusing
-                            : NodeState.Silent,
-                        Problem = node.Problem,
-                    }),
-                ],
-            }
-        );
+        Nodes.All(node => node.Problem is not null)
+            ? throw new ClusteringException("No node answers guest 'g1'.")
+            : Task.FromResult(
+                new ClusterStatus
+                {
+                    Problems =
+                    [
+                        .. from node in Nodes
+                        where node.Problem is not null
+                        select new ClusterProblem
+                        {
+                            Name = "node-not-voting",
+                            Subject = node.Problem,
+                            Since = DateTimeOffset.UnixEpoch,
+                            Silos = [node.Problem],
+                            Detail = node.Problem,
+                            Remedy = node.Problem,
+                        },
+                    ],
+                    Epoch = 7,
+                    Format = 16,
+                    Decides = Nodes.Count(node => node.Problem is not null) < 2,
+                    Survives = new() { Zones = ["zone-n3"] },
+                    Nodes =
+                    [
+                        .. Nodes.Select(node => new NodeStatus
+                        {
+                            Name = node.Node,
+                            Zone = $"zone-{node.Node}",
+                            PlannedZone = node.Node == "n2" ? "b" : $"zone-{node.Node}",
+                            Share = 0.5,
+                            BackgroundJobs = node.Problem is null
+                                ? null
+                                :
+                                [
+                                    new()
+                                    {
+                                        Name = "cleanup",
+                                        Progress = "half",
+                                        LastError = node.Problem,
+                                    },
+                                ],
+                            State =
+                                node.Problem is null ? NodeState.Voting
+                                : node.Problem is Unreachable or LostDisk ? NodeState.Refusing
+                                : NodeState.Silent,
+                            Problem = node.Problem,
+                        }),
+                    ],
+                }
+            );
 
     public Task<string?> ReplaceAsync(string node, bool othersMayBeDown, CancellationToken cancellationToken) =>
         throw new NotSupportedException();

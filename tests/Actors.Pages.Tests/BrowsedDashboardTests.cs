@@ -138,7 +138,7 @@ public sealed class BrowsedDashboardTests(Browser browser, Application applicati
 
     [Theory]
     [InlineData("nodes", 3, "")]
-    [InlineData("many-nodes", 50, "?node=n17")]
+    [InlineData("many-nodes", 50, "/rounds?node=n17")]
     [InlineData("locks", 3, "/locks")]
     [InlineData("register", 3, "/registers?key=still%2Fopen")]
     [InlineData("disk", 3, "/disk")]

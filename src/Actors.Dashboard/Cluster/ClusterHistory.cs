@@ -10,6 +10,9 @@ public sealed class ClusterHistory
     /// <summary>The nodes of the cluster.</summary>
     public IReadOnlyList<NodeHistory> Nodes => _nodes;
 
+    /// <summary>The application's work on nodes and guests.</summary>
+    public ApplicationNow Application { get; } = new();
+
     /// <summary>The names of the silos that are up and are no nodes.</summary>
     public IReadOnlyList<string> Guests { get; private set; } = [];
 

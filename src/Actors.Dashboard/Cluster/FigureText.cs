@@ -6,7 +6,14 @@ namespace Actors.Dashboard.Cluster;
 /// <summary>Formats numbers with few digits.</summary>
 internal static class FigureText
 {
-    public static string Rate(double number) => number < 10 ? Number(number) : number.ToString("N0", CultureInfo.InvariantCulture);
+    /// <summary>One failure in a minute must not look like none.</summary>
+    public static string Rate(double number) =>
+        number.ToString(
+            number < 0.1 ? "0.###"
+                : number < 10 ? "0.#"
+                : "N0",
+            CultureInfo.InvariantCulture
+        );
 
     public static string Number(double number) => number.ToString("0.#", CultureInfo.InvariantCulture);
 
@@ -17,6 +24,7 @@ internal static class FigureText
     public static string Seconds(double seconds) =>
         seconds switch
         {
+            0 => "0",
             < 0.001 => $"{Number(Math.Round(seconds * 1e6))} µs",
             < 0.1 => $"{Number(seconds * 1e3)} ms",
             < 1 => $"{Number(Math.Round(seconds * 1e3))} ms",

@@ -11,6 +11,7 @@ public sealed class NodeHistory(string name)
     public const int Length = 60;
 
     private readonly Queue<(NodeRates? Rates, long? StoreBytes)> _looks = new();
+    private bool _isRefusing;
 
     /// <summary>The name of the node.</summary>
     public string Name => name;
@@ -29,7 +30,7 @@ public sealed class NodeHistory(string name)
     internal (string How, string Tone) Describe(bool isCut = false) =>
         Latest switch
         {
-            { Figures: null } => ("does not answer", "tone-bad"),
+            { Figures: null } when !_isRefusing => ("does not answer", "tone-bad"),
             _ when isCut => ("cut off", "tone-odd"),
             { Problem: not null } => ("does not vote", "tone-bad"),
             _ => ("votes", "tone-good"),
@@ -41,14 +42,16 @@ public sealed class NodeHistory(string name)
         _looks.Enqueue((rates, report.Figures?.StoreBytes));
         if (_looks.Count > Length)
             _looks.Dequeue();
-        Latest = report;
+        (Latest, _isRefusing) = (report, false);
     }
 
-    /// <summary>A node does not know that its peers cannot reach it, so the status overrules its report until the next look.</summary>
+    /// <summary>The status overrules the report until the next look. A node does not know that its peers cannot reach it, and one that
+    /// has lost its disk runs no silo that could report.</summary>
     internal void Overrule(ClusterStatus status)
     {
-        if (Latest.Problem is null && status.Nodes.FirstOrDefault(node => node.Name == name) is { State: NodeState.Refusing } refusing)
-            Latest = Latest with { Problem = refusing.Problem };
+        var known = status.Nodes.FirstOrDefault(node => node.Name == name);
+        if (known?.Problem is { } problem && (known.State == NodeState.Refusing || Latest.Figures is null))
+            (Latest, _isRefusing) = (Latest with { Problem = problem }, known.State == NodeState.Refusing);
     }
 
     /// <summary>One figure over all looks, earliest first; null where there was none.</summary>

@@ -21,8 +21,8 @@ public sealed record Plot(
     [
         Of("learned", "Registers decided/s", FigureText.Rate, rates => rates.LearnedPerSecond),
         Of("decisions", "Own decisions/s", FigureText.Rate, rates => rates.DecisionsPerSecond),
-        Of("median", "Latency p50", FigureText.Seconds, rates => rates.Median?.TotalSeconds),
-        Of("p99", "Latency p99", FigureText.Seconds, rates => rates.P99?.TotalSeconds),
+        Of("median", "Own decisions p50", FigureText.Seconds, rates => rates.Median?.TotalSeconds),
+        Of("p99", "Own decisions p99", FigureText.Seconds, rates => rates.P99?.TotalSeconds),
         Of("fast", "Fast-round share", FigureText.Share, rates => rates.FastShare) with
         {
             Ceiling = 1,

@@ -2,7 +2,7 @@ using Actors.Server.Diagnostics;
 
 namespace Actors.Dashboard.Cluster;
 
-/// <summary>One history for all visitors. The nodes are asked only while a visitor looks, once a second however many do.</summary>
+/// <summary>One history for all visitors. The silos are asked only while a visitor looks, once a second however many do.</summary>
 internal sealed class SharedHistory(TimeProvider time)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(700),
@@ -14,9 +14,15 @@ internal sealed class SharedHistory(TimeProvider time)
 
     /// <summary>Shows the history up to now.</summary>
     /// <param name="figures">Asks the nodes.</param>
+    /// <param name="silos">Asks nodes and guests for the application's work.</param>
     /// <param name="show">Nothing changes the history meanwhile.</param>
     /// <param name="cancellationToken">The visitor's patience.</param>
-    public async Task<T> ShowAsync<T>(IClusterFigures figures, Func<ClusterHistory, Task<T>> show, CancellationToken cancellationToken)
+    public async Task<T> ShowAsync<T>(
+        IClusterFigures figures,
+        ISiloFigures silos,
+        Func<ClusterHistory, Task<T>> show,
+        CancellationToken cancellationToken
+    )
     {
         await _turn.WaitAsync(cancellationToken);
         try
@@ -26,12 +32,12 @@ internal sealed class SharedHistory(TimeProvider time)
             {
                 // The first visitor sees rates at once, and these need two looks.
                 _history = new ClusterHistory();
-                await _history.LookAsync(figures, cancellationToken);
+                await LookAsync();
                 await Task.Delay(Interval, time, cancellationToken);
             }
             if (age > Interval)
             {
-                await _history.LookAsync(figures, cancellationToken);
+                await LookAsync();
                 _lookedAt = time.GetTimestamp();
             }
             return await show(_history);
@@ -40,5 +46,9 @@ internal sealed class SharedHistory(TimeProvider time)
         {
             _turn.Release();
         }
+
+        Task LookAsync() => Task.WhenAll(_history.LookAsync(figures, cancellationToken), LookAtSilosAsync());
+
+        async Task LookAtSilosAsync() => _history.Application.Add(await silos.AskAsync(cancellationToken));
     }
 }

@@ -6,6 +6,7 @@ internal sealed record PageAddresses(string Root)
 {
     /// <summary>The parts after <see cref="Root"/>.</summary>
     public const string Cluster = "",
+        Rounds = "/rounds",
         Grains = "/grains",
         State = "/grains/state",
         History = "/grains/history",
@@ -36,7 +37,7 @@ internal sealed record PageAddresses(string Root)
     }
 
     /// <summary>A node with its plots.</summary>
-    public string Node(string name) => Of(Cluster, ("node", name));
+    public string Node(string name) => Of(Rounds, ("node", name));
 
     public string Register(string key) => Of(Registers, ("key", key));
 

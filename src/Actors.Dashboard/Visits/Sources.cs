@@ -1,18 +1,21 @@
 using Actors.Dashboard.Cluster;
 using Actors.Dashboard.Logs;
+using Actors.Infrastructure;
 using Actors.Operations;
 using Actors.Server.Background;
 using Actors.Server.Clustering;
+using Actors.Server.Diagnostics;
 using Actors.Server.Operator;
 using Actors.Server.Problems;
 using Actors.Server.Singletons;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Orleans.Runtime.Messaging;
 
 namespace Actors.Dashboard.Visits;
 
-/// <summary>What all visitors share. It asks the services of the application only when a visitor comes.</summary>
+/// <summary>What all visitors share. Only the last hour is kept while no visitor comes.</summary>
 internal sealed class Sources
 {
     /// <summary>How long a page that refreshes itself waits for the cluster.</summary>
@@ -35,11 +38,14 @@ internal sealed class Sources
         Time = services.GetService<TimeProvider>() ?? TimeProvider.System;
         Pipeline = new(services.GetRequiredService<ILoggerFactory>(), Time);
         History = new SharedHistory(Time);
+        Hour = new LastHour(services.OwnClock());
+        _application.ApplicationStarted.Register(() => KeepHourAsync().Ignore());
         Status = new(
-            () => AskAsync(ended => services.GetRequiredService<IClusterOperator>().GetStatusAsync(ended), ShortPatience, default),
+            () =>
+                AskAsync(ended => services.GetRequiredService<IClusterOperator>().GetStatusAsync(ended), LongPatience, default, advice: ""),
             TimeSpan.Zero,
             Time,
-            staleMax: TimeSpan.FromSeconds(10)
+            staleMax: LongPatience * 1.5
         );
         Feeds = new(
             () => AskAsync(ended => services.GetRequiredService<IStateFeeds>().ListAsync(ended), ShortPatience, default),
@@ -66,6 +72,8 @@ internal sealed class Sources
     public OperationPipeline Pipeline { get; }
 
     public SharedHistory History { get; }
+
+    public LastHour Hour { get; }
 
     /// <summary>While a node is down, the cluster takes seconds to say how it is, so an open page shows the answer before.</summary>
     public SharedAnswer<(ClusterStatus? Status, string? Problem)> Status { get; }
@@ -106,10 +114,18 @@ internal sealed class Sources
                 {
                     _ when late.IsCancellationRequested => $"No answer came within {patience.TotalSeconds:0} s. {advice}",
                     RegisterException unsure => unsure.Advising(Advice),
+                    OrleansMessageRejectionException or ConnectionFailedException => $"A silo does not answer. {advice}",
                     ArgumentException { ParamName: { } name } => exception.Message.Replace($" (Parameter '{name}')", ""),
                     _ => exception.Message,
                 }
             );
         }
     }
+
+    private Task KeepHourAsync() =>
+        RestartingLoop.RunAsync(
+            () => Hour.KeepAsync(Services.GetRequiredService<ISiloFigures>(), _application.ApplicationStopping),
+            Services.GetRequiredService<ILogger<LastHour>>().RestartsOf("the dashboard's last hour"),
+            _application.ApplicationStopping
+        );
 }
