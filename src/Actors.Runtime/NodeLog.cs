@@ -19,6 +19,9 @@ internal static partial class NodeLog
     [LoggerMessage(Level = LogLevel.Error, Message = "Node {Node} does not vote: {Problem}")]
     public static partial void Refuses(this ILogger logger, string node, string problem);
 
+    [LoggerMessage(Level = LogLevel.Information, Message = "Node {Node} is being restored, and votes when the restore has ended.")]
+    public static partial void Restores(this ILogger logger, string node);
+
     [LoggerMessage(
         Level = LogLevel.Error,
         Message = "A proposer of node {Node} failed, and has been restarted. Its open calls end with an unknown outcome."

@@ -223,6 +223,8 @@ internal sealed partial class PaxosNode : IDisposable
     {
         if (problem is null)
             _logger.VotesAgain(Name);
+        else if (problem == RestoreRecord.UnderWay)
+            _logger.Restores(Name);
         else
             _logger.Refuses(Name, problem);
     }

@@ -19,6 +19,9 @@ internal sealed record RestoreRecord(
     /// <summary>The hexadecimal digits in the id of a moment, a timeline or a cluster.</summary>
     public const int IdLength = 12;
 
+    /// <summary>Why a store answers nothing during a restore.</summary>
+    public const string UnderWay = "A backup is being restored. If that was interrupted, run the same command again.";
+
     private const int PageBytes = 1 << 20;
 
     private const string ContentType = "application/vnd.actors.restore+json";
