@@ -118,16 +118,24 @@ internal sealed class BackupLine
     public IEnumerable<string> DoubtsAbout(MomentChoice choice) =>
         choice.Time is null ? [] : new[] { choice.Ambiguity, ClockWarning }.OfType<string>();
 
+    /// <summary>Whether writes may lie between a chosen moment and the requested time.</summary>
+    public bool IsRoundedDown(BackupMoment moment, MomentChoice choice) => choice.Id is null && !(choice.Time <= Times[IndexOf(moment)]);
+
+    /// <summary>The next moment; null after the last one.</summary>
+    public BackupMoment? After(BackupMoment moment) => Moments.ElementAtOrDefault(IndexOf(moment) + 1);
+
     /// <summary>Says how far a moment lies before the requested time; null if the interval of the backups explains that.</summary>
     public string? StalenessOf(BackupMoment moment, MomentChoice choice)
     {
         var asked = choice.Time < _catalog.Now ? choice.Time.Value : _catalog.Now;
-        var before = asked - Times[Moments.TakeWhile(other => other != moment).Count()];
+        var before = asked - Times[IndexOf(moment)];
         return choice.Id is null && before > (IntervalsMax * moment.Link?.Every ?? SingleGap)
             ? $"The backup of {moment} lies {Amounts.OfTime(before)} before {(choice.Time is null ? "now" : "the requested time")}, "
                 + "and lacks all writes in between."
             : null;
     }
+
+    private int IndexOf(BackupMoment moment) => Moments.TakeWhile(other => other != moment).Count();
 
     private static bool IsAhead(BackupMoment moment, DateTimeOffset now) => moment.TakenAt > now + Operations.Moments.ClockSkewMax;
 

@@ -11,8 +11,13 @@ internal sealed class RevertComparison(ILiveData data, RevertHeader header, Reve
         header is { OneGrain: false, States.Prefix: [.. var type, '/'] } ? header.Query with { Prefix = $"{type}`" } : header.Query;
 
     /// <summary>Compares the cluster with a backup.</summary>
-    public async Task WithAsync(BackupMoment to, BackupMoment? until)
+    /// <param name="to">Has the earlier values.</param>
+    /// <param name="until">States that have changed since this backup are spared.</param>
+    /// <param name="next">The backup after <paramref name="until"/>, if the requested time lies between the two.</param>
+    /// <param name="uncertain">Counts the states of that interval; null if the requested time is that of <paramref name="until"/>.</param>
+    public async Task WithAsync(BackupMoment to, BackupMoment? until, BackupMoment? next, UncertainStates? uncertain)
     {
+        plan.Tally.Uncertain = uncertain;
         var hasLineages = to.Format >= FormatRange.Third;
         if (!hasLineages && !header.BringBack)
             Warn($"The backup predates format {FormatRange.Third}: a state that was created anew would get its erased value back.");
@@ -20,8 +25,9 @@ internal sealed class RevertComparison(ILiveData data, RevertHeader header, Reve
         {
             using var pages = await to.OpenAsync(cancellationToken);
             using var later = until is null ? null : await until.OpenAsync(cancellationToken);
+            using var latest = next is null ? null : await next.OpenAsync(cancellationToken);
             var (then, now) = (Walk(new BackupData(pages), query), Walk(data, query));
-            await MergeAsync(then, later is null ? null : Walk(new BackupData(later), query), now, hasLineages);
+            await MergeAsync(then, WalkIfAny(later, query), WalkIfAny(latest, query), now, hasLineages);
             plan.Tally.Nameless = now.Nameless;
             if (then.Count == 0 && now.Count > 0 && !header.OneGrain)
                 Warn("The backup has none of these states, so all would be cleared. Was their type renamed since?");
@@ -50,7 +56,7 @@ internal sealed class RevertComparison(ILiveData data, RevertHeader header, Reve
         }
     }
 
-    private async Task MergeAsync(OrderedStates then, OrderedStates? until, OrderedStates now, bool hasLineages)
+    private async Task MergeAsync(OrderedStates then, OrderedStates? until, OrderedStates? next, OrderedStates now, bool hasLineages)
     {
         while (First(await then.PeekAsync(), await now.PeekAsync()) is { } key)
         {
@@ -65,13 +71,19 @@ internal sealed class RevertComparison(ILiveData data, RevertHeader header, Reve
                 : null;
             RevertOutcome? left =
                 refusal is null && step.Finds(step.After) ? RevertOutcome.Unchanged
-                : until is not null && !step.Finds((await until.TakeAsync(key))?.Bytes?.ToArray()) ? RevertOutcome.Spared
+                : await HasChangedSinceAsync(until, key, step) ? RevertOutcome.Spared
                 : old is not null && !header.BringBack && (present is null || (hasLineages && IsCreatedAnew(old, present)))
                     ? RevertOutcome.NotBroughtBack
                 : null;
+            if (left is RevertOutcome.Spared && plan.Tally.Uncertain is not null && !await HasChangedSinceAsync(next, key, step))
+                plan.Tally.AddUncertain(step);
             await plan.AddAsync(step, left, refusal);
         }
     }
+
+    /// <summary>False if there is no such backup.</summary>
+    private static async ValueTask<bool> HasChangedSinceAsync(OrderedStates? backup, string key, RevertStep step) =>
+        backup is not null && !step.Finds((await backup.TakeAsync(key))?.Bytes?.ToArray());
 
     /// <summary>One <c>--force</c> accepts all warnings, so none may hide another.</summary>
     private void Warn(string warning) => plan.Tally.Warning = $"{plan.Tally.Warning} {warning}".TrimStart();
@@ -84,6 +96,8 @@ internal sealed class RevertComparison(ILiveData data, RevertHeader header, Reve
         (old.Lineage, present.Lineage) is ({ } then, { } now) && then != now;
 
     private OrderedStates Walk(IStoredData states, StateQuery query) => new(states, query, cancellationToken);
+
+    private OrderedStates? WalkIfAny(IBackupPages? backup, StateQuery query) => backup is null ? null : Walk(new BackupData(backup), query);
 
     private static string? First(string? one, string? other) =>
         one is null || (other is not null && string.CompareOrdinal(other, one) < 0) ? other : one;

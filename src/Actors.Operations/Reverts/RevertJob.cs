@@ -19,10 +19,16 @@ internal sealed class RevertJob(ILiveData data, ClusterStatus cluster, RevertOpt
             throw new ArgumentException("Name a grain type, or a prefix of grain ids.", nameof(revert));
         var catalog = await BackupCatalog.ReadAsync(revert.Backups, cancellationToken);
         var (first, end) = revert.Moments ?? (new(revert.To), revert.Until is null ? default(MomentChoice?) : new(revert.Until));
-        var (to, stale) = Choose(first);
-        var (until, staleEnd) = end is null ? default : Choose(end.Value);
+        var (to, stale, _) = Choose(first);
+        var (until, staleEnd, ending) = end is null ? default : Choose(end.Value);
         if (until is not null && MomentOrder.Compare(until, to) <= 0)
-            throw new RefusedException("No backup was taken between the two times, so every state would be spared. Choose a later end.");
+            throw new RefusedException(
+                "No backup was taken between the two times, so every state would be spared. "
+                    + (ending.After(to) is { } later ? $"Choose a later end: the next backup is of {later}." : "Leave the end out.")
+            );
+        var isRounded = until is not null && ending.IsRoundedDown(until, end!.Value);
+        var next = isRounded ? ending.After(until!) : null;
+        var uncertain = isRounded ? UncertainOf(revert, to, next) : null;
         var states = revert.States with { IsExact = false };
         var header = new RevertHeader(_stores, states, revert.OneGrain, to.TakenAt, until?.TakenAt, revert.BringBack)
         {
@@ -31,16 +37,18 @@ internal sealed class RevertJob(ILiveData data, ClusterStatus cluster, RevertOpt
         };
         string[] warnings = [.. new[] { WarningOf(to.Path, to.Timeline?.Id, to.Stores), stale, staleEnd }.OfType<string>()];
         return await WithFilesAsync(() =>
-            RunAsync(header, undoFile, warnings is [] ? null : string.Join(' ', warnings), comparison => comparison.WithAsync(to, until))
+            RunAsync(header, undoFile, warnings is [] ? null : string.Join(' ', warnings), comparison =>
+                comparison.WithAsync(to, until, next, uncertain)
+            )
         );
 
-        (BackupMoment Moment, string? Staleness) Choose(MomentChoice choice)
+        (BackupMoment Moment, string? Staleness, BackupLine Line) Choose(MomentChoice choice)
         {
             var line = catalog.LineOf(choice, cluster.Timeline);
             foreach (var doubt in line.DoubtsAbout(choice))
                 Warn?.Invoke(doubt);
             var moment = line.At(choice);
-            return (moment, line.StalenessOf(moment, choice));
+            return (moment, line.StalenessOf(moment, choice), line);
         }
     }
 
@@ -60,6 +68,29 @@ internal sealed class RevertJob(ILiveData data, ClusterStatus cluster, RevertOpt
         });
 
     public Task<RevertSummary> ResumeAsync(string undoFile) => WithFilesAsync(() => ResumeAsync(undoFile, expected: null));
+
+    /// <summary>The arguments name moments by their ids: a relative time would soon mean another one.</summary>
+    private static UncertainStates UncertainOf(StateRevert revert, BackupMoment to, BackupMoment? next)
+    {
+        return new()
+        {
+            Until = next?.TakenAt,
+            Moment = next?.Id,
+            Arguments =
+            [
+                revert.States.Prefix,
+                .. revert.OneGrain ? (string[])["--exact"] : [],
+                .. Option("--state", revert.States.State),
+                .. Option("--storage", revert.States.Storage),
+                .. Option("--to", to.Id),
+                .. Option("--until", next?.Id),
+                .. Option("--backup", Path.GetFullPath(revert.Backups)),
+                .. revert.BringBack ? (string[])["--bring-back"] : [],
+            ],
+        };
+
+        static string[] Option(string name, string? value) => value is null ? [] : [name, value];
+    }
 
     /// <summary>Test and production may share all names, but no timeline. Nodes and undo files of 0.6 name only stores.</summary>
     private string? WarningOf(string path, string? timeline, IReadOnlyList<Guid>? stores) =>

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Actors.Operations;
 
 /// <summary>What a revert or its undo would do, or has done in all its runs together.</summary>
@@ -30,7 +32,33 @@ public sealed class RevertSummary
     /// <summary>The number of states that are left because they have no name: see <see cref="StatePage.Nameless"/>.</summary>
     public long Nameless { get; init; }
 
+    /// <summary>The spared states that may have changed before <see cref="StateRevert.Until"/>; null if there are none.</summary>
+    public UncertainStates? Uncertain { get; init; }
+
     internal long Writes => Counts[RevertOutcome.Changed] + Counts[RevertOutcome.BroughtBack] + Counts[RevertOutcome.Cleared];
+}
+
+/// <summary>States that a revert spares although they may be corrupt: they last changed between the two backups around
+/// <see cref="StateRevert.Until"/>, and no backup tells on which side of that time. They also count as
+/// <see cref="RevertOutcome.Spared"/>.</summary>
+public sealed record UncertainStates
+{
+    /// <summary>Their number.</summary>
+    public long Count { get; init; }
+
+    /// <summary>For people: up to five of them.</summary>
+    public IReadOnlyList<string> Examples { get; init; } = [];
+
+    /// <summary>The time of the later backup; null if none has been taken yet. A revert with this value as its
+    /// <see cref="StateRevert.Until"/> includes the states.</summary>
+    public DateTimeOffset? Until { get; init; }
+
+    /// <summary>The id of that backup's moment; null if none has been taken yet.</summary>
+    public string? Moment { get; init; }
+
+    /// <summary>The arguments of <c>actors state revert</c> for such a revert. A resumed run knows them only from its file.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<string> Arguments { get; init; } = [];
 }
 
 /// <summary>What a revert does with one state.</summary>
@@ -80,6 +108,16 @@ internal sealed class RevertTally(RevertSummary? plan = null)
 
     public string? Warning { get; set; } = plan?.Warning;
 
+    /// <summary>Null unless the end of the revert lies between two backups, or after the last one.</summary>
+    public UncertainStates? Uncertain { get; set; } = plan?.Uncertain;
+
+    public void AddUncertain(RevertStep step) =>
+        Uncertain = Uncertain! with
+        {
+            Count = Uncertain.Count + 1,
+            Examples = Uncertain.Count < ExamplesMax ? [.. Uncertain.Examples, step.Describe(withChanges: false)] : Uncertain.Examples,
+        };
+
     public void Add(RevertOutcome outcome, RevertStep step, string? refusal = null)
     {
         if (_counts[outcome]++ < ExamplesMax)
@@ -105,5 +143,6 @@ internal sealed class RevertTally(RevertSummary? plan = null)
             Examples = _examples.ToDictionary(),
             Unchecked = Unchecked,
             Nameless = Nameless,
+            Uncertain = Uncertain?.Count > 0 ? Uncertain : null,
         };
 }

@@ -15,7 +15,8 @@ public sealed class StateRevert
     /// <summary>The values come from the last backup at or before this time.</summary>
     public required DateTimeOffset To { get; init; }
 
-    /// <summary>Spares each state that has changed since the last backup at or before this time. Default: null, none is spared.</summary>
+    /// <summary>Spares each state that has changed since the last backup at or before this time. That may spare earlier writes too: check
+    /// <see cref="RevertSummary.Uncertain"/>. Default: null, none is spared.</summary>
     public DateTimeOffset? Until { get; init; }
 
     /// <summary>Whether to bring back states that were cleared since, which may be those of erased customers. Default: false.</summary>

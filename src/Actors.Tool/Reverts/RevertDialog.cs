@@ -76,6 +76,8 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
             foreach (var example in outcome is RevertOutcome.Unchanged ? [] : plan.Examples[outcome])
                 Say($"{"", 13}{example}");
         }
+        if (plan.Uncertain is { } uncertain)
+            Say($"uncertain: {Describe(uncertain)}");
         if (plan.Unchecked > 0)
             Say($"unchecked: No silo knows the class of {Amounts.Of(plan.Unchecked, "state")}, so none has checked their values or kind.");
         if (plan.Nameless > 0)
@@ -141,8 +143,9 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
         return refusal is null ? answer : answer.Noting($"refused: {refusal}");
     }
 
-    /// <summary>The states that do not get their earlier value, by cause. A revert spares states only on request.</summary>
-    private static IEnumerable<string> MissingOf(RevertSummary summary)
+    /// <summary>The states that do not get their earlier value, by cause. States that have surely changed after <c>--until</c> are
+    /// spared on request.</summary>
+    private IEnumerable<string> MissingOf(RevertSummary summary)
     {
         if (Some(RevertOutcome.Conflict, "written after the plan was made") is { } written)
             yield return $"{written} Check with 'state get'.";
@@ -154,12 +157,24 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
             yield return summary is { To: null, UndoFile: { } redo }
                 ? $"{erased} To bring such states back, rename '{redo}', and undo again with --bring-back."
                 : $"{erased} Only --bring-back brings such states back.";
+        // Last, so that the command ends the line.
+        if (summary.Uncertain is { } uncertain)
+            yield return Describe(uncertain);
 
         string? Some(RevertOutcome outcome, string cause) =>
             summary.Counts[outcome] is > 0 and var count
                 ? $"{Amounts.Of(count, "state")}, {cause}, such as {string.Join(", ", summary.Examples[outcome])}."
                 : null;
     }
+
+    private string Describe(UncertainStates uncertain) =>
+        $"{Amounts.Of(uncertain.Count, "spared state")}, perhaps changed before --until, such as {string.Join(", ", uncertain.Examples)}. "
+        + (
+            uncertain.Until is { } next
+                ? $"To revert all changes up to the next backup, of {Moments.Show(next, runner.Time)}"
+                : "No later backup exists yet. To revert all changes up to now"
+        )
+        + $": {CommandFor(uncertain)}";
 
     private object JsonOf(RevertSummary summary, bool isDryRun, string? refusal) =>
         new
@@ -173,6 +188,16 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
             Counts = Named(summary.Counts),
             Examples = Named(summary.Examples.Where(each => each.Value.Count > 0)),
             Missing = MissingOf(summary),
+            Uncertain = summary.Uncertain is { } uncertain
+                ? new
+                {
+                    uncertain.Count,
+                    uncertain.Examples,
+                    uncertain.Until,
+                    uncertain.Moment,
+                    Command = CommandFor(uncertain),
+                }
+                : null,
             summary.Unchecked,
             summary.Nameless,
             Warning = _warnings.Count == 0 ? summary.Warning : string.Join(' ', _warnings.Append(summary.Warning)).TrimEnd(),
@@ -183,15 +208,29 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
     private static Dictionary<string, T> Named<T>(IEnumerable<KeyValuePair<RevertOutcome, T>> all) =>
         all.ToDictionary(each => JsonNamingPolicy.CamelCase.ConvertName($"{each.Key}"), each => each.Value);
 
-    /// <summary>A command on the undo file that reaches the same cluster.</summary>
-    private string CommandFor(string verb)
+    /// <summary>A command on the undo file.</summary>
+    private string CommandFor(string verb) => CommandFor(verb, [Path.GetFullPath(call.File)]);
+
+    /// <summary>A second revert needs an undo file of its own. A user who has named the first may not be able to write elsewhere.</summary>
+    private string CommandFor(UncertainStates uncertain) =>
+        CommandFor(
+            "revert",
+            [
+                .. uncertain.Arguments,
+                .. ((string[])["--skip-refused", "--force"]).Where(parsed.GetValue<bool>),
+                .. parsed.GetValue<string>("--undo-file") is null ? [] : (string[])["--undo-file", $"{Path.GetFullPath(call.File)}.rest"],
+            ]
+        );
+
+    /// <summary>A command that reaches the same cluster.</summary>
+    private string CommandFor(string verb, string[] arguments)
     {
         var given =
             from option in parsed.RootCommandResult.Command.Options
             where option.ValueType != typeof(bool)
             from token in parsed.GetResult(option)?.Tokens ?? []
             select $" {option.Name} {Quoted(token.Value)}";
-        return $"actors state {verb} {Quoted(Path.GetFullPath(call.File))}{string.Concat(given)}";
+        return $"actors state {verb} {string.Join(' ', arguments.Select(Quoted))}{string.Concat(given)}";
     }
 
     private static string Quoted(string word) =>

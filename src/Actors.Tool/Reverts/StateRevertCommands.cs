@@ -22,7 +22,12 @@ internal static class StateRevertCommands
         var selection = StateSelection.OfManyGrains(command);
         command.Arguments[0].Description = "A grain type, such as cart, or an id prefix, such as cart/eu-.";
         var to = Time(access.Runner, "--to", $"The id of a moment, or the last backup at or before this time: {Moments.Examples}.");
-        var until = Time(access.Runner, "--until", "Spare the states that have changed since the last backup at or before this time.");
+        var until = Time(
+            access.Runner,
+            "--until",
+            "Spare the states that have changed since the last backup at or before this time. Those that may have changed before the time "
+                + "itself are reported as left."
+        );
         var backup = new Option<string>("--backup") { Description = "The directory of backups, or one backup.", HelpName = "DIR" };
         var bringBack = new Option<bool>("--bring-back")
         {

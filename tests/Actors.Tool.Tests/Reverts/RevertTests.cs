@@ -70,10 +70,54 @@ public sealed class RevertTests : DataTests, IClassFixture<RealDataTests.Applica
         await SetAsync("late=3 later=3");
 
         await ExpectAsync(0, $"{Revert(good)} --until {repaired:O} --yes{options}");
+        Assert.DoesNotContain("--until", Tool.Error, StringComparison.Ordinal);
         await HasAsync(reverted);
         await SetAsync("a=4");
         await ExpectAsync(0, $"state undo {Undo} --yes");
         await HasAsync("a=4 a-b=2 a.new=2 same=1 late=3 later=3");
+    }
+
+    [Theory]
+    [InlineData(true, "a=1 b=1 fixed=3 later=3")]
+    [InlineData(false, "a=1 b=1 fixed=1 later=1")]
+    public async Task What_changed_in_the_interval_of_the_end_is_left_with_the_command_that_reverts_it(bool hasNext, string reverted)
+    {
+        await SetAsync("a=1 b=1 fixed=1 later=1");
+        var good = await BackUpAsync();
+        await SetAsync("a=2");
+        await BackUpAsync();
+        await SetAsync("b=2 fixed=2 new=2");
+        var revert = $"{Revert(good)} --state text --until {DateTimeOffset.UtcNow:O}";
+        if (hasNext)
+            await BackUpAsync();
+        await SetAsync("fixed=3 later=3");
+        var count = hasNext ? 2 : 4;
+
+        var plan = (await Tool.RunJsonAsync($"{revert} --dry-run".Split(' '))).Json;
+        Assert.Equal(4, plan.GetProperty("counts").GetProperty("spared").GetInt32());
+        Assert.Equal(count, plan.GetProperty("uncertain").GetProperty("count").GetInt32());
+        Assert.StartsWith($"{count} spared states", $"{plan.GetProperty("missing")[0]}", StringComparison.Ordinal);
+        await ExpectAsync(0, $"{revert} --yes", $"left: {count} spared states", $"{_type}/b ");
+        await HasAsync("a=1 b=2 fixed=3 later=3 new=2");
+        using (var file = UndoFile.Open(Undo))
+            Assert.Contains(Backups, file.Plan.Uncertain!.Arguments);
+
+        var command = Tool.Error.TrimEnd().Split(": actors ")[^1];
+        Assert.Equal($"actors {command}", $"{plan.GetProperty("uncertain").GetProperty("command")}");
+        Tool.Options = [];
+        await ExpectAsync(0, $"{command.Replace("'", "").Replace("\"", "")} --yes");
+        Assert.DoesNotContain("left:", Tool.Error, StringComparison.Ordinal);
+        await HasAsync(reverted);
+    }
+
+    [Fact]
+    public async Task An_end_in_the_interval_of_the_beginning_names_the_next_backup()
+    {
+        await SetAsync("a=1");
+        var revert = $"{Revert(await BackUpAsync())} --until {DateTimeOffset.UtcNow:O} --yes";
+        await ExpectAsync(1, revert, "Leave the end out");
+        await BackUpAsync();
+        await ExpectAsync(1, revert, (await BackupCatalog.ReadAsync(Backups, End)).Moments[^1].Id);
     }
 
     [Fact]
