@@ -5,10 +5,11 @@ namespace Actors.Storage.RocksDb;
 
 /// <summary>A temporary database that RocksDB opens although the store is damaged: links to the tables, the whole batches of the
 /// write-ahead logs, and a manifest without the tables that do not open. The store's own files stay unchanged.</summary>
-/// <remarks>It lies within the store, so that no data leaves that private directory.</remarks>
-internal sealed class SalvageCopy(StoreDirectory store, Action<KeyRange, string> onLoss) : IDisposable
+/// <remarks>By default the copy lies within the store, so that no data leaves that private directory.</remarks>
+/// <param name="isOutside">Whether the copy lies in the temporary directory instead.</param>
+internal sealed class SalvageCopy(StoreDirectory store, Action<KeyRange, string> onLoss, bool isOutside = false) : IDisposable
 {
-    private readonly string _path = PathIn(store);
+    private readonly string _path = isOutside ? Path.Combine(Path.GetTempPath(), $"actors-store-{Guid.NewGuid():N}") : PathIn(store);
 
     /// <summary>Makes the copy, and opens it for reading.</summary>
     /// <exception cref="IOException">The store is not accessible.</exception>
@@ -37,14 +38,10 @@ internal sealed class SalvageCopy(StoreDirectory store, Action<KeyRange, string>
         }
     }
 
-    public void Dispose() => Delete(store);
+    public void Dispose() => Delete(_path);
 
     /// <summary>Deletes the copy. One that an interrupted salvage has left would keep erased data.</summary>
-    public static void Delete(StoreDirectory store)
-    {
-        if (Directory.Exists(PathIn(store)))
-            Directory.Delete(PathIn(store), recursive: true);
-    }
+    public static void Delete(StoreDirectory store) => Delete(PathIn(store));
 
     /// <summary>Data must not be skipped if the operator can still make it readable.</summary>
     /// <exception cref="IOException">The error is a lack of rights or of resources.</exception>
@@ -52,6 +49,12 @@ internal sealed class SalvageCopy(StoreDirectory store, Action<KeyRange, string>
     {
         if (new IOException(error) is var failure && error.StartsWith("IO error", StringComparison.Ordinal) && !StoreAdvice.IsLoss(failure))
             throw failure;
+    }
+
+    private static void Delete(string path)
+    {
+        if (Directory.Exists(path))
+            Directory.Delete(path, recursive: true);
     }
 
     private static string PathIn(StoreDirectory store) => Path.Combine(store.Database, "salvage");

@@ -12,9 +12,9 @@ internal sealed class StoreDirectory : IDisposable
         MarkerName = "creating",
         DamageName = "damaged";
 
-    private readonly FileStream _lock;
+    private readonly FileStream? _lock;
 
-    private StoreDirectory(string path, FileStream held) => (Path, _lock) = (path, held);
+    private StoreDirectory(string path, FileStream? held) => (Path, _lock) = (path, held);
 
     internal string Path { get; }
 
@@ -64,6 +64,28 @@ internal sealed class StoreDirectory : IDisposable
         }
     }
 
+    /// <summary>Keeps nodes away from a directory, and changes nothing in it. So the directory may be read-only.</summary>
+    /// <exception cref="StoreException">The directory is in use, or is not accessible.</exception>
+    internal static StoreDirectory AcquireToRead(string path)
+    {
+        var full = System.IO.Path.GetFullPath(path);
+        var file = System.IO.Path.Combine(full, LockName);
+        try
+        {
+            // A running node has made the file. A copy of the directory may lack it.
+            return new(full, File.Exists(file) ? new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.Read) : null);
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            throw new StoreException(
+                exception is IOException held && IsHeld(held)
+                    ? $"The store at '{full}' is in use. Stop its node, wait until the process has ended, and run the command again."
+                    : $"The store at '{full}' is not accessible: {exception.Message} Run the command as the user of the node.",
+                exception
+            );
+        }
+    }
+
     /// <summary>The total size of some files of the database; null if they cannot be read at this moment.</summary>
     internal long? SizeOf(Func<FileInfo, bool> counts)
     {
@@ -87,7 +109,7 @@ internal sealed class StoreDirectory : IDisposable
         DiskSync.Names(Path);
     }
 
-    public void Dispose() => _lock.Dispose();
+    public void Dispose() => _lock?.Dispose();
 
     private void BeginCreation()
     {

@@ -15,15 +15,16 @@ internal sealed class StoreSalvage : IDisposable
     private readonly List<TableGap> _gaps = [];
     private readonly Dictionary<string, byte[]> _errors = [];
 
+    /// <param name="isReadOnly">Whether to keep even temporary files out of the directory.</param>
     /// <exception cref="StoreException">The store is in use, of an unknown format or not accessible, or there is none.</exception>
-    public StoreSalvage(string directory)
+    public StoreSalvage(string directory, bool isReadOnly = false)
     {
         if (!StoreDirectory.HasDatabase(directory))
             throw new StoreException(
                 $"There is no store of registers in '{Path.GetFullPath(directory)}'. Name the directory of a node's store."
             );
-        _directory = StoreDirectory.Acquire(directory);
-        _copy = new(_directory, (keys, cause) => _losses.Add((keys, cause)));
+        _directory = isReadOnly ? StoreDirectory.AcquireToRead(directory) : StoreDirectory.Acquire(directory);
+        _copy = new(_directory, (keys, cause) => _losses.Add((keys, cause)), isOutside: isReadOnly);
         try
         {
             _database = _copy.Open();

@@ -16,6 +16,7 @@ internal static class CommandOverview
             ("add", "Add a node."),
             ("remove", "Remove a node."),
             ("replace", "Rebuild a node that has lost its disk."),
+            ("move", "Move a stopped single node's data to a new cluster."),
             ("acceptors", "Set the replication factor: 3 or 5."),
             ("zones", "Assign the nodes to availability zones."),
             ("sync", "Wait until every write has all its replicas."),

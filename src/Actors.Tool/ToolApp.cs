@@ -64,6 +64,7 @@ internal sealed class ToolApp(Terminal terminal, TimeProvider time, Func<string,
         )
         {
             operations,
+            MoveCommand.Create(runner, program),
             SyncCommand.Create(runner, program),
             FormatCommands.Create(runner, program),
             StateCommand(data),

@@ -31,6 +31,10 @@ internal sealed class BackupJob(IBackupNode node, IProgress<BackupProgress>? pro
     /// <summary>Gets the <see cref="RestoredWork"/>, before the restored cluster opens.</summary>
     public Action<IReadOnlyList<string>>? OnOpening { get; init; }
 
+    /// <summary>If set, each node compares its store with the backup before the cluster opens, and this is told how far that is. The
+    /// backup must not be a pipe.</summary>
+    public IProgress<BackupProgress>? Verification { get; init; }
+
     /// <summary>Backs the cluster up.</summary>
     /// <param name="backup">Gets the backup.</param>
     /// <param name="cancellationToken">Interrupts it. Then there is no backup.</param>
@@ -65,19 +69,47 @@ internal sealed class BackupJob(IBackupNode node, IProgress<BackupProgress>? pro
         // A node of 0.6 knows no drills, and refuses this format.
         var format = IsDrill ? Math.Max(pages.Header.Format, FormatRange.Fourth) : pages.Header.Format;
         var attempt = await node.BeginRestoreAsync(pages.Header.Id, format, IsDrill, cancellationToken);
-        var (registers, expiring, work) = (0L, 0L, new RestoredWork());
-        var sending = Task.CompletedTask;
-        for (var isWhole = false; !isWhole; )
+        var (expiring, work) = (0L, new RestoredWork());
+        var registers = await SendAsync(pages, total, progress, RestorePageAsync, cancellationToken);
+        if (Verification is not null && !attempt.IsWhole)
         {
-            var page = await pages.ReadAsync(cancellationToken);
+            using var again = await backup.OpenAsync(cancellationToken);
+            await SendAsync(again, total, Verification, VerifyPageAsync, cancellationToken);
+        }
+        OnOpening?.Invoke(work.Names);
+        await node.EndRestoreAsync(attempt.Id, cancellationToken);
+        return BackupSummary.Of(pages, registers) with { ExpiringStates = expiring };
+
+        Task RestorePageAsync(StorePage page)
+        {
             work.Take(page);
             expiring += page.Registers.Count(register => NoteIn(register) is not null);
-            if (!KeepsAges)
-                page = page with { Registers = [.. page.Registers.Select(WithoutAge)] };
-            // The next page is read while the nodes store this one.
+            return attempt.IsWhole ? Task.CompletedTask : node.RestoreAsync(attempt.Id, Encode(page), cancellationToken);
+        }
+
+        Task VerifyPageAsync(StorePage page) => node.VerifyRestoredAsync(attempt.Id, Encode(page), cancellationToken);
+    }
+
+    /// <inheritdoc cref="RestoreAsync(IBackup, CancellationToken)"/>
+    public Task<BackupSummary> RestoreAsync(Stream backup, CancellationToken cancellationToken) =>
+        RestoreAsync(new StreamedBackup(backup), cancellationToken);
+
+    /// <returns>The number of registers.</returns>
+    private static async Task<long> SendAsync(
+        IBackupPages pages,
+        long? total,
+        IProgress<BackupProgress>? progress,
+        Func<StorePage, Task> send,
+        CancellationToken cancellationToken
+    )
+    {
+        var (registers, sending) = (0L, Task.CompletedTask);
+        for (var isWhole = false; !isWhole; )
+        {
+            // The next page is read while the nodes work on this one.
+            var page = await pages.ReadAsync(cancellationToken);
             await sending;
-            if (!attempt.IsWhole)
-                sending = node.RestoreAsync(attempt.Id, PageCodec.Encode(page), cancellationToken);
+            sending = send(page);
             (registers, isWhole) = (registers + page.Registers.Count, page.Upto is null);
             progress?.Report(
                 new()
@@ -89,14 +121,11 @@ internal sealed class BackupJob(IBackupNode node, IProgress<BackupProgress>? pro
             );
         }
         await sending;
-        OnOpening?.Invoke(work.Names);
-        await node.EndRestoreAsync(attempt.Id, cancellationToken);
-        return BackupSummary.Of(pages, registers) with { ExpiringStates = expiring };
+        return registers;
     }
 
-    /// <inheritdoc cref="RestoreAsync(IBackup, CancellationToken)"/>
-    public Task<BackupSummary> RestoreAsync(Stream backup, CancellationToken cancellationToken) =>
-        RestoreAsync(new StreamedBackup(backup), cancellationToken);
+    private byte[] Encode(StorePage page) =>
+        PageCodec.Encode(KeepsAges ? page : page with { Registers = [.. page.Registers.Select(WithoutAge)] });
 
     private static KeyValuePair<RegisterKey, AcceptorState> WithoutAge(KeyValuePair<RegisterKey, AcceptorState> register) =>
         NoteIn(register) is { } note ? new(register.Key, register.Value with { Chosen = note }) : register;

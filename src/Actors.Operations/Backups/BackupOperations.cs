@@ -39,6 +39,12 @@ internal static class BackupOperations
         backup => $"end backup {backup.Id}"
     );
 
+    /// <summary>Why a restore cannot begin yet; empty if the nodes are ready to take or refuse a backup.</summary>
+    public static readonly Operation<Nothing, string[]> FindRestoreWaits = new("GET cluster/restores/waits")
+    {
+        IfUnknown = "The node runs 0.8 or earlier, which cannot take part in a move. Install this release on all new nodes.",
+    };
+
     public static readonly Operation<Restore, BegunRestore> BeginRestore = Step<Restore, BegunRestore>(
         "POST cluster/restores",
         new("Prepares a new cluster for a backup", "All nodes must run, and nothing may be decided yet. From now on no register answers."),
@@ -50,6 +56,13 @@ internal static class BackupOperations
         "POST cluster/restores/{id}/parts",
         new("Takes the next part of the backup")
     );
+
+    /// <summary>Takes a part a second time, and has each node compare it with its store.</summary>
+    public static readonly Operation<Part, Nothing> VerifyPart = new("POST cluster/restores/{id}/verify")
+    {
+        Failures = FailureStyle.Backups,
+        Title = "The restore is not verified",
+    };
 
     public static readonly Operation<Begun, Nothing> EndRestore = Step<Begun, Nothing>(
         "POST cluster/restores/{id}/end",

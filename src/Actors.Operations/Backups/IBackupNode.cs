@@ -39,6 +39,10 @@ internal interface IBackupNode
     /// <inheritdoc cref="BeginBackupAsync" path="/exception"/>
     Task RestoreAsync(Guid restore, ReadOnlyMemory<byte> page, CancellationToken cancellationToken);
 
+    /// <summary>Has each node compare a page with its store, after all pages are restored.</summary>
+    /// <inheritdoc cref="BeginBackupAsync" path="/exception"/>
+    Task VerifyRestoredAsync(Guid restore, ReadOnlyMemory<byte> page, CancellationToken cancellationToken);
+
     /// <summary>All pages are restored: registers answer.</summary>
     /// <inheritdoc cref="BeginBackupAsync" path="/exception"/>
     Task EndRestoreAsync(Guid restore, CancellationToken cancellationToken);

@@ -11,10 +11,10 @@ namespace Actors.Operations;
 internal sealed class StoresLeft : IDisposable
 {
     /// <summary>The stores in a data directory.</summary>
-    private const string Registers = "registers",
+    public const string Registers = "registers",
         Cluster = "cluster";
 
-    private const int PageBytesMax = 256 * 1024;
+    public const int PageBytesMax = 256 * 1024;
 
     private readonly List<StoreSalvage> _stores = [];
     private readonly Dictionary<StoreSalvage, StoreOwner> _owners = [];
@@ -175,7 +175,8 @@ internal sealed class StoresLeft : IDisposable
     private StorePage[] ReadPages(RegisterKey? after) =>
         [.. _stores.Select(store => StoreGeneration.Of(store.Read).Mark(store.ReadPage(after, PageBytesMax)))];
 
-    private static T Read<T>(Func<T> read)
+    /// <summary>Reads a store, and reports its failure as a <see cref="BackupException"/>.</summary>
+    public static T Read<T>(Func<T> read)
     {
         try
         {

@@ -64,6 +64,9 @@ internal abstract class OperationTarget : IBackupNode, ILiveData
     public Task RestoreAsync(Guid restore, ReadOnlyMemory<byte> page, CancellationToken token) =>
         CallAsync(BackupOperations.RestorePart, new(restore, page), token);
 
+    public Task VerifyRestoredAsync(Guid restore, ReadOnlyMemory<byte> page, CancellationToken token) =>
+        CallAsync(BackupOperations.VerifyPart, new(restore, page), token);
+
     public Task EndRestoreAsync(Guid restore, CancellationToken token) => CallAsync(BackupOperations.EndRestore, new(restore), token);
 
     public async Task<StatePage> ListStatesAsync(StateQuery query, string? after, int limit, bool withBytes, CancellationToken token)

@@ -61,6 +61,10 @@ internal sealed class RestoredLogs(Func<SlotKey, long> floorOf, long least, Rest
         return registers;
     }
 
+    /// <summary>Whether <see cref="Take"/> replaces a register of the backup.</summary>
+    public static bool Replaces(RegisterKey key) =>
+        key == RestoreMark.Key || key == RestoreHistory.Key || key == DrawnRoster || key == RestoredRoster;
+
     private bool IsKept(SlotKey slot, AcceptorState state, List<KeyValuePair<RegisterKey, AcceptorState>> registers)
     {
         var run = _runs.Of(slot);

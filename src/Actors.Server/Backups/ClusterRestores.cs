@@ -31,6 +31,29 @@ internal sealed class ClusterRestores(
 
     private volatile RestoreAttempt? _attempt;
 
+    /// <summary>A sentence for each reason why a restore cannot begin yet; empty if <see cref="BeginAsync"/> can answer.</summary>
+    /// <param name="nodes">The names of all nodes.</param>
+    /// <param name="answers">The descriptions of the nodes that answer.</param>
+    public static string[] FindWaits(IEnumerable<string> nodes, IReadOnlyList<NodeDescription> answers)
+    {
+        string[] waits = [.. nodes.Select(WaitFor).OfType<string>()];
+        return waits is [] && answers.All(node => node.IsPaused) && answers.Any(node => node.Configuration?.Format < Latest())
+            ? [$"The nodes are moving to format {Latest()}."]
+            : waits;
+
+        int? Latest() => answers.Min(node => node.Formats?.Max);
+
+        string? WaitFor(string name) =>
+            answers.FirstOrDefault(node => node.Node == name) switch
+            {
+                null => $"{name} does not answer.",
+                { IsPaused: true } or { NotVotingReason: RestoreRecord.UnderWay } => null,
+                { NotVotingReason: { } reason } => $"{name}: {reason}",
+                { Details.Decided: null } => $"{name} is starting.",
+                _ => null,
+            };
+    }
+
     /// <summary>Prepares all nodes of this cluster, which must be new, for a backup. They answer nothing until
     /// <see cref="EndAsync"/>.</summary>
     /// <param name="backup">The id of the backup.</param>
@@ -81,6 +104,14 @@ internal sealed class ClusterRestores(
 
         Task StoreAsync(IReadOnlyList<KeyValuePair<RegisterKey, AcceptorState>> registers) =>
             requests.AskAllAsync(Wire.RestorePage, RestoreNode.Encode(attempt, registers), cancellationToken);
+    }
+
+    /// <summary>Has all nodes compare their stores with a part of the backup, after they have stored all parts.</summary>
+    /// <exception cref="ClusteringException">A node differs or does not answer. Begin again.</exception>
+    public Task VerifyAsync(Guid attempt, StorePage page, CancellationToken cancellationToken)
+    {
+        var registers = page.Registers.Where(register => !RestoredLogs.Replaces(register.Key)).Select(StateRecord.Restored);
+        return requests.AskAllAsync(Wire.VerifyRestored, RestoreNode.Encode(Require(attempt).Id, [.. registers]), cancellationToken);
     }
 
     /// <summary>Completes the restore: once all nodes have everything, they answer.</summary>

@@ -14,9 +14,9 @@ internal sealed class RestoreNode(Func<PaxosNode> registers)
 
     /// <summary>Whether this class answers an endpoint.</summary>
     public static bool Answers(string path) =>
-        path is Wire.FindRestore or Wire.BeginRestore or Wire.RestorePage or Wire.EndRestore or Wire.OpenRestored;
+        path is Wire.FindRestore or Wire.BeginRestore or Wire.RestorePage or Wire.VerifyRestored or Wire.EndRestore or Wire.OpenRestored;
 
-    /// <summary>The body of <see cref="Wire.RestorePage"/>.</summary>
+    /// <summary>The body of <see cref="Wire.RestorePage"/> and <see cref="Wire.VerifyRestored"/>.</summary>
     public static byte[] Encode(Guid attempt, IReadOnlyList<KeyValuePair<RegisterKey, AcceptorState>> page) =>
         [.. attempt.ToByteArray(), .. PageCodec.Encode(new StorePage(page, null))];
 
@@ -35,10 +35,12 @@ internal sealed class RestoreNode(Func<PaxosNode> registers)
                 await store.DoAsync(acceptors => acceptors.Restore.Begin(begun.Backup, begun.Attempt, begun.IsDrill));
                 break;
             case Wire.RestorePage:
-                var (attempt, page) = (new Guid(asked.AsSpan(0, IdBytes)), PageCodec.Decode(asked.AsSpan(IdBytes)));
-                var (layout, own) = (store.Layout, store.Layout.IndexOf(store.Name));
-                var kept = page.Registers.Where(register => layout.Keeps(own, register.Key)).ToList();
+                var (attempt, kept) = Decode(asked, store);
                 await store.DoAsync(acceptors => acceptors.Restore.Take(attempt, kept));
+                break;
+            case Wire.VerifyRestored:
+                var (verified, expected) = Decode(asked, store);
+                await store.DoAsync(acceptors => acceptors.Restore.Verify(verified, expected));
                 break;
             case Wire.EndRestore:
                 await store.DoAsync(acceptors => acceptors.Restore.End(IdOf(asked)));
@@ -48,6 +50,14 @@ internal sealed class RestoreNode(Func<PaxosNode> registers)
                 break;
         }
         return [];
+    }
+
+    /// <summary>The attempt, and this node's share of a page.</summary>
+    private static (Guid Attempt, List<KeyValuePair<RegisterKey, AcceptorState>> Kept) Decode(byte[] asked, PaxosNode store)
+    {
+        var (attempt, page) = (new Guid(asked.AsSpan(0, IdBytes)), PageCodec.Decode(asked.AsSpan(IdBytes)));
+        var (layout, own) = (store.Layout, store.Layout.IndexOf(store.Name));
+        return (attempt, [.. page.Registers.Where(register => layout.Keeps(own, register.Key))]);
     }
 
     private static Guid IdOf(byte[] asked) => JsonSerializer.Deserialize(asked, WireJson.Default.Guid);

@@ -1,6 +1,7 @@
 using Actors.Operations;
 using Actors.Protocol.Node;
 using Actors.Protocol.Register;
+using Actors.Server.Backups;
 using Actors.Server.Clustering;
 using Microsoft.AspNetCore.Http;
 
@@ -20,6 +21,7 @@ internal static class BackupHandlers
             silo.Node.Backups.ReadAsync(asked.Id, asked.After is null ? null : new RegisterKey(asked.After), silo.Ended)
         );
         handlers.OnStep(BackupOperations.End, (backup, silo) => DoneAsync(silo.Node.Backups.EndAsync(backup.Id, silo.Ended)));
+        handlers.On(BackupOperations.FindRestoreWaits, FindRestoreWaitsAsync);
         handlers.OnStep(BackupOperations.BeginRestore, async (restore, silo) =>
         {
             var attempt = await silo.Node.Restores.BeginAsync(restore.Backup, restore.Format, restore.Drill, silo.Ended);
@@ -28,8 +30,14 @@ internal static class BackupHandlers
         handlers.OnStep(BackupOperations.RestorePart, (part, silo) =>
             DoneAsync(silo.Node.Restores.RestoreAsync(part.Id, PageCodec.Decode(part.Body.Span), silo.Ended))
         );
+        handlers.OnStep(BackupOperations.VerifyPart, (part, silo) =>
+            DoneAsync(silo.Node.Restores.VerifyAsync(part.Id, PageCodec.Decode(part.Body.Span), silo.Ended))
+        );
         handlers.OnStep(BackupOperations.EndRestore, (restore, silo) => DoneAsync(silo.Node.Restores.EndAsync(restore.Id, silo.Ended)));
     }
+
+    private static async Task<string[]> FindRestoreWaitsAsync(Nothing request, SiloCall silo) =>
+        ClusterRestores.FindWaits(silo.Node.Cluster.Nodes, await silo.Node.Reporter.DescribeAllAsync(silo.Ended));
 
     private static void OnStep<TRequest, TResult>(
         this Handlers handlers,

@@ -33,6 +33,7 @@ internal static class Wire
     public const string FindRestore = "v1/restore/find",
         BeginRestore = "v1/restore/begin",
         RestorePage = "v1/restore/page",
+        VerifyRestored = "v1/restore/verify",
         EndRestore = "v1/restore/end",
         OpenRestored = "v1/restore/open";
 

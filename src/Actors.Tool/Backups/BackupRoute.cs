@@ -70,5 +70,8 @@ internal sealed class BackupRoute(IClusterAccess cluster) : IBackupNode
     public Task RestoreAsync(Guid restore, ReadOnlyMemory<byte> page, CancellationToken cancellationToken) =>
         _node!.RestoreAsync(restore, page, cancellationToken);
 
+    public Task VerifyRestoredAsync(Guid restore, ReadOnlyMemory<byte> page, CancellationToken cancellationToken) =>
+        _node!.VerifyRestoredAsync(restore, page, cancellationToken);
+
     public Task EndRestoreAsync(Guid restore, CancellationToken cancellationToken) => _node!.EndRestoreAsync(restore, cancellationToken);
 }

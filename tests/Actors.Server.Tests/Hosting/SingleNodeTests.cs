@@ -38,8 +38,8 @@ public sealed class SingleNodeTests : IAsyncDisposable
         var notice = Assert.Single((await cluster.GetStatusAsync(Token)).Problems, problem => problem.Name == "single-node");
         Assert.True(notice.IsNotice);
         Assert.Contains("does not survive the loss of its disk", notice.Detail);
-        Assert.Contains("backup and restore", await cluster.AddAsync("n2", _nodes.Nodes["n2"], cancellationToken: Token));
-        Assert.Contains("backup and restore", await cluster.SetAcceptorsAsync(3, cancellationToken: Token));
+        Assert.Contains("actors move", await cluster.AddAsync("n2", _nodes.Nodes["n2"], cancellationToken: Token));
+        Assert.Contains("actors move", await cluster.SetAcceptorsAsync(3, cancellationToken: Token));
         Assert.Contains("restore a backup", await cluster.ReplaceAsync(Node, cancellationToken: Token));
         Assert.Contains("only node", await cluster.RemoveAsync(Node, cancellationToken: Token));
 
@@ -82,7 +82,7 @@ public sealed class SingleNodeTests : IAsyncDisposable
         await _nodes.KillAsync(Node);
 
         var used = Build([.. nodes, ("Node", "n1"), ("DataDirectory", _nodes.DataOf(Node))]);
-        Assert.Contains("backup and restore", await RefusalOfAsync(used));
+        Assert.Contains("actors move", await RefusalOfAsync(used));
 
         var hosts = _nodes.Nodes.Keys.ToDictionary(
             node => node,

@@ -48,6 +48,7 @@ public sealed class MalformedBatchTests
         Wire.FindRestore,
         Wire.BeginRestore,
         Wire.RestorePage,
+        Wire.VerifyRestored,
         Wire.EndRestore,
         Wire.OpenRestored,
         Wire.Describe,

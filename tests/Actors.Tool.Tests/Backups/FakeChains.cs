@@ -116,6 +116,8 @@ internal sealed class FakeChains(TimeSpan step) : IBackupNode
 
     public Task RestoreAsync(Guid restore, ReadOnlyMemory<byte> page, CancellationToken token) => throw new NotSupportedException();
 
+    public Task VerifyRestoredAsync(Guid restore, ReadOnlyMemory<byte> page, CancellationToken token) => throw new NotSupportedException();
+
     public Task EndRestoreAsync(Guid restore, CancellationToken token) => throw new NotSupportedException();
 
     private sealed class Events(Action<Events> onAdded) : ConcurrentQueue<BackupEvent>, IProgress<BackupEvent>

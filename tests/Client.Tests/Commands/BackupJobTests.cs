@@ -115,6 +115,9 @@ public sealed class BackupJobTests : IDisposable
             return Task.CompletedTask;
         }
 
+        public Task VerifyRestoredAsync(Guid restore, ReadOnlyMemory<byte> page, CancellationToken cancellationToken) =>
+            throw new NotSupportedException();
+
         public Task EndRestoreAsync(Guid restore, CancellationToken cancellationToken)
         {
             IsOpen = true;

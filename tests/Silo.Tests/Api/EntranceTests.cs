@@ -24,7 +24,13 @@ public sealed class EntranceTests(OperatedApplication application)
             select $"{member.GetValue(null)}";
         Assert.Equal(declared.Order(), SiloTarget.Operations.Select(operation => $"{operation}").Order());
         Assert.Equal<Operation>(
-            [BackupOperations.RestorePart, DataOperations.CheckState, DataOperations.CheckRevert, DataOperations.CheckImport],
+            [
+                BackupOperations.RestorePart,
+                BackupOperations.VerifyPart,
+                DataOperations.CheckState,
+                DataOperations.CheckRevert,
+                DataOperations.CheckImport,
+            ],
             SiloTarget.Operations.Where(operation => operation is { Method: not "GET", IsAudited: false })
         );
     }

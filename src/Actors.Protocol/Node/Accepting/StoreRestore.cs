@@ -35,7 +35,9 @@ internal sealed class StoreRestore
                         : "The node was restored from another backup. Restore into a new cluster."
                 );
         return RestoreRecord.FirstUse(_memory.Store) is { } used
-            ? throw new InvalidOperationException($"The node is in use: it has register '{used}'. Start a new cluster for the backup.")
+            ? throw new InvalidOperationException(
+                $"The node is in use: it has register '{used}'. Start a new cluster, with empty data directories and the option Restore."
+            )
             : null;
     }
 
@@ -69,6 +71,20 @@ internal sealed class StoreRestore
     {
         RequireAttempt(attempt);
         _memory.Fill(registers, []);
+    }
+
+    /// <summary>Reads a part of the backup back from the store, and changes nothing.</summary>
+    /// <inheritdoc cref="Take" path="/param"/>
+    /// <exception cref="StoreException">The store cannot be read.</exception>
+    /// <exception cref="InvalidOperationException">The store differs from the part, or the attempt is over.</exception>
+    public void Verify(Guid attempt, IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> registers)
+    {
+        RequireAttempt(attempt);
+        foreach (var (key, state) in registers)
+            if (!Has(key, state))
+                throw new InvalidOperationException(
+                    $"Register '{key}' does not read back as it was written. Check the node's disk, and run the same command again."
+                );
     }
 
     /// <summary>The store has all of a backup. It goes on to answer nothing, because other stores may not have it.</summary>
@@ -105,8 +121,14 @@ internal sealed class StoreRestore
             );
     }
 
-    private void Silence(bool isUnderWay) =>
-        NotVotingReason = isUnderWay ? "A backup is being restored. If that was interrupted, run the same command again." : null;
+    private bool Has(RegisterKey key, AcceptorState state) =>
+        SlotKey.IsFloor(key)
+            ? FloorAt(key) == TrimmedSlot.FloorOf(state)
+            : _memory.Store.Read(key).Chosen == state.Chosen || (SlotKey.TryParse(key, out var slot) && slot.Slot < FloorAt(slot.FloorKey));
+
+    private long FloorAt(RegisterKey key) => TrimmedSlot.FloorOf(_memory.Store.Read(key));
+
+    private void Silence(bool isUnderWay) => NotVotingReason = isUnderWay ? RestoreRecord.UnderWay : null;
 
     private void Note(RestoreRecord record) => _memory.Keep(store => store.Note(NodeKeys.OwnRestore, record.ToState()));
 }

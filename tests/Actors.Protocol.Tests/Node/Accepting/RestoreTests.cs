@@ -55,6 +55,27 @@ public sealed class RestoreTests
         Assert.Equal(new Chosen(TrimmedSlot.Proposal), acceptors.Process(read, default).Replies[0]);
     }
 
+    [Fact]
+    public void A_verification_finds_what_is_missing_or_different_but_no_trimmed_slot()
+    {
+        var (acceptors, below) = (Start(), new SlotKey("history", 4));
+        acceptors.Restore.Begin(Backup, First);
+        acceptors.Restore.Take(First, [Floor(below), .. Page]);
+
+        acceptors.Restore.Verify(First, [Floor(below), new(new SlotKey("history", 3).Key, Page[0].Value), .. Page]);
+        KeyValuePair<RegisterKey, AcceptorState>[] wrong =
+        [
+            new(Key(2), Page[0].Value),
+            new(Key(1), AcceptorState.Initial with { Chosen = Proposal("other") }),
+            new(below.Key, Page[0].Value),
+            Floor(new("history", 3)),
+        ];
+        Assert.All(wrong, register => Assert.Throws<InvalidOperationException>(() => acceptors.Restore.Verify(First, [register])));
+        AssertSilent(acceptors);
+
+        static KeyValuePair<RegisterKey, AcceptorState> Floor(SlotKey slot) => new(slot.FloorKey, TrimmedSlot.FloorState(slot));
+    }
+
     /// <summary>The parts are not synced before the end, so the store may have lost some.</summary>
     [Fact]
     public void A_restart_ends_an_attempt()
