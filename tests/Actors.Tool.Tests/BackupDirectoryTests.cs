@@ -174,6 +174,23 @@ public sealed class BackupDirectoryTests : IAsyncLifetime
         Assert.Contains("backup-1, backup-2", _tool.Error, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_drill_and_a_question_take_the_latest_backup_and_name_a_file_that_they_skip()
+    {
+        await WriteAsync("backup-1", "backup-2");
+        await File.WriteAllTextAsync(PathOf("backup-3"), "damaged", Token);
+        var restore = Guid.NewGuid();
+        _node.Answers["POST cluster/restores"] = context => context.Response.WriteAsJsonAsync(new BegunRestore(restore, IsWhole: true));
+        _node.Answers[$"POST cluster/restores/{restore}/end"] = _ => Task.CompletedTask;
+
+        foreach (var command in (string[])["restore --drill", "restore --at now", "state types --backup"])
+        {
+            Assert.Equal(0, await _tool.RunAsync([.. command.Split(' '), _directory.Path]));
+            Assert.Contains((await BackupMoment.ReadSingleAsync(PathOf("backup-2"), Token)).Id, _tool.Error, StringComparison.Ordinal);
+            Assert.Matches("warning: .*backup-3.* is skipped", _tool.Error);
+        }
+    }
+
     public async ValueTask DisposeAsync()
     {
         await _node.DisposeAsync();

@@ -37,11 +37,10 @@ internal sealed partial class BackupCatalog
     public IReadOnlyList<BackupMoment> Moments => field ??= MomentOrder.Merge(Runs);
 
     /// <summary>A message for each bad file.</summary>
-    public IReadOnlyList<string> Problems
-    {
-        get => [.. Chains.Select(chain => chain.Problem).OfType<string>(), .. field ?? []];
-        private init;
-    }
+    public IReadOnlyList<string> Problems => [.. Chains.Select(chain => chain.Problem).OfType<string>(), .. BadSingles];
+
+    /// <summary>A message for each single backup that cannot be read.</summary>
+    public IReadOnlyList<string> BadSingles { get; private init; } = [];
 
     /// <summary>The last file of each timeline, even if a damaged file comes before it.</summary>
     public IReadOnlyList<BackupMoment> Ends =>
@@ -89,7 +88,7 @@ internal sealed partial class BackupCatalog
                 {
                     problems.Add(FileRights.Explain(exception));
                 }
-            return new(path, chains, singles, DateTimeOffset.UtcNow) { Problems = problems };
+            return new(path, chains, singles, DateTimeOffset.UtcNow) { BadSingles = problems };
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)
         {

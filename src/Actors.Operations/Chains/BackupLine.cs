@@ -114,9 +114,12 @@ internal sealed class BackupLine
                 : null;
     }
 
-    /// <summary>Why a time may select another moment than the caller means.</summary>
+    /// <summary>Why a choice may select another moment than the caller means.</summary>
     public IEnumerable<string> DoubtsAbout(MomentChoice choice) =>
-        choice.Time is null ? [] : new[] { choice.Ambiguity, ClockWarning }.OfType<string>();
+        [
+            .. choice.Time is null ? [] : new[] { choice.Ambiguity, ClockWarning }.OfType<string>(),
+            .. choice.Id is null ? _catalog.BadSingles.Select(problem => $"{problem} That file is skipped.") : [],
+        ];
 
     /// <summary>Whether writes may lie between a chosen moment and the requested time.</summary>
     public bool IsRoundedDown(BackupMoment moment, MomentChoice choice) => choice.Id is null && !(choice.Time <= Times[IndexOf(moment)]);

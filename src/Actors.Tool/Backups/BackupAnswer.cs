@@ -84,9 +84,6 @@ internal sealed record BackupAnswer(string File, DateTimeOffset TakenAt, long Re
     {
         if (file == FileArguments.Standard && terminal.IsInputTerminal)
             throw new UsageException("'-' reads the backup from the standard input, which is a terminal. Redirect it, as in < FILE.");
-        // The image of the tool may have no other program that lists a directory.
-        if (file != FileArguments.Standard && BackupCatalog.SingleNames(file) is [_, ..] names)
-            throw new UsageException($"'{file}' is a directory. Name a backup in it: {string.Join(", ", names)}.");
         return FileArguments.Open(terminal, file);
     }
 

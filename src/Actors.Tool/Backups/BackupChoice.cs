@@ -28,11 +28,14 @@ internal sealed class BackupChoice(Runner runner)
     public bool IsGiven(ParseResult parsed) => parsed.GetValue(At) is not null || parsed.GetValue(Timeline) is not null;
 
     /// <summary>Does something with the backup, and says first which moment it has chosen.</summary>
+    /// <param name="isHarmless">Whether the latest single backup of a directory may be taken without <see cref="At"/>. Jobs of earlier
+    /// releases rely on the refusal of such a restore, which lists the files.</param>
     /// <exception cref="UsageException">The path names no backup.</exception>
     /// <exception cref="BackupException">The directory cannot restore that moment.</exception>
     public async Task<Answer> UseAsync(
         ParseResult parsed,
         string path,
+        bool isHarmless,
         Func<IBackup, Task<Answer>> use,
         CancellationToken cancellationToken
     )
@@ -43,7 +46,8 @@ internal sealed class BackupChoice(Runner runner)
         if (path != FileArguments.Standard && (isGiven || Directory.Exists(path)))
         {
             var catalog = await BackupCatalog.ReadAsync(path, cancellationToken);
-            if (isGiven || catalog.Chains.Count > 0)
+            var singles = BackupCatalog.SingleNames(path);
+            if (isGiven || catalog.Chains.Count > 0 || (isHarmless && singles.Count > 0))
                 return await catalog
                     .LineOf(at)
                     .UseAsync(at, async (moment, warning) =>
@@ -58,6 +62,12 @@ internal sealed class BackupChoice(Runner runner)
                         var answer = await use(moment);
                         return answer.Json is BackupAnswer json ? answer with { Json = json with { Warning = warning } } : answer;
                     });
+            if (singles.Count > 0)
+                throw new UsageException(
+                    $"'{path}' is a directory. Give '--at now' for its latest backup, or name a backup in it: {string.Join(", ", singles)}."
+                );
+            if (StoppedNode.IsAt(path))
+                throw new UsageException($"'{path}' is the data directory of a node, and no backup. For a single node, use 'actors move'.");
         }
         await using var file = BackupAnswer.Open(runner.Terminal, path);
         return await use(new StreamedBackup(file));

@@ -58,7 +58,7 @@ internal static class RestoreCommand
             var (keeps, expiring) = (parsed.GetValue(keepAges), 0L);
             var isDrill = parsed.GetValue(drill);
             IReadOnlyList<string> work = [];
-            var answer = await choice.UseAsync(parsed, path, RestoreAsync, cancellationToken);
+            var answer = await choice.UseAsync(parsed, path, isHarmless: isDrill, RestoreAsync, cancellationToken);
             answer = answer.Noting(
                 isDrill
                     ? "Restored as a drill: the cluster serves the data. 'actors promote' starts its background work."

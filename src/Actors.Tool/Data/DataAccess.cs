@@ -39,7 +39,7 @@ internal sealed class DataAccess(Runner runner, OperatorProgram program, Option<
         command.Add(choice.Timeline);
         runner.Handle(command, async (parsed, cancellationToken) =>
         {
-            return parsed.GetValue(backup) is { } path ? await choice.UseAsync(parsed, path, ReadAsync, cancellationToken)
+            return parsed.GetValue(backup) is { } path ? await choice.UseAsync(parsed, path, isHarmless: true, ReadAsync, cancellationToken)
                 : !choice.IsGiven(parsed) ? await AskClusterAsync(parsed, body, cancellationToken)
                 : throw new UsageException(
                     "--timeline or --at needs --backup with the directory of the backups: the cluster has only the present."

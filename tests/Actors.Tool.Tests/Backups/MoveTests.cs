@@ -126,6 +126,8 @@ public sealed class MoveTests : FakeNodeTests, IDisposable
             Assert.Equal(1, await Tool.RunAsync("move", near));
             Assert.Contains($"Do you mean '{Old}'?", Tool.Error, StringComparison.Ordinal);
         }
+        Assert.Equal(2, await Tool.RunAsync("restore", Old));
+        Assert.Contains("actors move", Tool.Error, StringComparison.Ordinal);
         // The opening also moves the write-ahead log to a table.
         using (RocksDbRegisterStore.Open(Store, "n1"))
             await ExpectAsync(1, "is in use");
