@@ -12,7 +12,8 @@
  * ends an operation. There are two, because the quorums of two slots need not share a node.
  *
  * Asserted: a read returns the latest version; a write replaces only the version that it has read, and takes effect once; no state is
- * lost; the owner of a slot has won the slot before it in the same life.
+ * lost; the owner of a slot has won the slot before it in the same life. With SEAL: a write that has failed before the clear of an absent
+ * state takes no effect afterwards.
  */
 
 #ifndef WRITES
@@ -24,7 +25,12 @@
 #ifndef COLLECTORS
 #define COLLECTORS 2                       /* each tries once */
 #endif
+#ifdef SEAL
+#define LATE_ACCEPT
+#define SLOTS (WRITES + COLLECTORS + 2)
+#else
 #define SLOTS (WRITES + COLLECTORS + 1)
+#endif
 #define LIVES (COLLECTORS + 1)
 
 #define NOTHING 0                          /* an undecided slot or list; an empty log; an absent state */
@@ -48,7 +54,8 @@ byte ids;                                  /* those that were drawn */
 byte late_s, late_slot, late_value, late_over; /* one Accept that stays in the network */
 
 byte latest, latest_life, effects;         /* for the assertions only: the state, its life, the ids that have won */
-bit read_is_latest = 1, one_winner = 1, takes_effect_once = 1, nothing_is_lost = 1, one_owner = 1, is_unreached = 1;
+bit read_is_latest = 1, one_winner = 1, takes_effect_once = 1, nothing_is_lost = 1, one_owner = 1, stays_erased = 1, is_unreached = 1;
+byte failed, ended;                        /* the id of a write that was given up; the same once a clear has ended it */
 #define CHECK(name, condition) name = (condition); assert(name)
 
 #define SLOT(l, i) slots[(l) * SLOTS + (i)]
@@ -73,6 +80,7 @@ inline decide(l, i, v, over) {
         if
         :: !IS_CLOSED(v) ->
             CHECK(takes_effect_once, !(effects & (1 << ID(v))));
+            CHECK(stays_erased, ended == NOTHING || v != ended);
             CHECK(one_winner, over == latest);
             CHECK(nothing_is_lost, l == latest_life && i == end[l]);
 #ifdef REACH_WRITTEN_IN_THIRD_LIFE
@@ -285,8 +293,53 @@ end_of_writer:
 #ifdef LATE_ACCEPT
     :: d_step { phase == waiting && late_value == NOTHING -> late_s = s; late_slot = slot; late_value = own; late_over = over }
 #endif
+#ifdef SEAL
+    :: d_step { phase == waiting && failed == NOTHING && STATE(own) != NOTHING && late_value == own -> printf("the write of %d fails\n", own); \
+        failed = own; own = NOTHING; over = NOTHING; forget_the_send(); read_again() }
+#endif
     od
 }
+
+/* One clear of an absent state, after the failed write. It decides no list, so it cancels no purge. */
+#ifdef SEAL
+#define SEALED TOMBSTONE(0)
+#define HAS_FAILED_WON (effects & (1 << failed))
+#ifdef SABOTAGE_CLOSED_NEEDS_NO_SEAL
+#define NEEDS_NO_SEAL IS_CLOSED(last)
+#else
+#define NEEDS_NO_SEAL (MAY_BE_PURGED && list[GENERATION(last)] == NOTHING)
+#endif
+#define LOOK(n) d_step { phase == reading && STATE(LAST(life[n])) == NOTHING -> \
+    s = applied[n]; slot = end[life[n]]; last = LAST(life[n]); open = (HAS_FAILED_WON -> NOTHING : failed); phase = checking }
+#define SEAL_AT(n) d_step { phase == waiting && ANSWERS(n, s) && SLOT(life[n], slot) == NOTHING -> decide(life[n], slot, SEALED, NOTHING); confirm() }
+
+inline look_again() { s = 0; slot = 0; last = NOTHING; open = NOTHING; phase = reading }
+
+inline confirm() {
+    printf("the clear is confirmed\n");
+    CHECK(stays_erased, open == NOTHING || !HAS_FAILED_WON);
+#ifdef REACH_CLEARED_WHILE_CLOSING
+    CHECK(is_unreached, phase == waiting || open == NOTHING);
+#endif
+    ended = open; look_again(); phase = idle
+}
+
+active proctype Sealer() {
+    mtype phase = reading;
+    byte s, slot, last;
+    byte open;                             /* the failed write, unless it had won before the read */
+end_of_failure:
+    failed != NOTHING;
+end_of_sealer:
+    do
+    EITHER(LOOK)
+    EITHER(SEAL_AT)
+    :: d_step { phase == checking && NEEDS_NO_SEAL -> confirm() }
+    :: d_step { phase == checking && (!MAY_BE_PURGED || list[GENERATION(last)] == UNLISTED) -> phase = waiting }
+    :: d_step { phase == checking || phase == waiting -> look_again() }
+    od
+}
+#endif
 
 #define FIND(n) d_step { end[life[n]] > 0 && STATE(LAST(life[n])) == NOTHING -> s = applied[n]; slot = end[life[n]] }
 #ifdef SABOTAGE_CLOSE_UNDER_A_LATER_GENERATION

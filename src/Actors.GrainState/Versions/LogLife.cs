@@ -78,6 +78,12 @@ internal sealed class LogLife(LogSlots slots, StepLimit limit, TimeProvider time
         return list == TrimmedSlot.Proposal || (list is not null && PurgeList.Is(list.Value));
     }
 
+    /// <summary>Whether the last version closes the log, and its list is undecided. Then no write has been sent for a later slot, because
+    /// a writer gets the list decided first.</summary>
+    /// <inheritdoc cref="IsOverAsync" path="/param[@name='closedFor']|/exception"/>
+    public async ValueTask<bool> IsClosingAsync(long? closedFor) =>
+        closedFor > Generation && await Of(PurgeList.Log).ReadAsync(PurgeList.SlotOf(closedFor.Value).Slot).ConfigureAwait(false) is null;
+
     /// <summary>The winner of a slot; null if it was undecided.</summary>
     /// <exception cref="RegisterException">There was no answer.</exception>
     public Task<Proposal?> ReadAsync(long slot) => AskAsync(token => slots.ReadAsync(slot, token));

@@ -165,6 +165,9 @@ internal sealed class StateLog(GrainStateId? id, LogLife first, bool keepsName)
         {
             if (StateRecord.IsState(latest.Record))
                 return StateRecord.IsPart(await life.DisplaceAsync(latest.End, seal).ConfigureAwait(false), out _);
+            // No failed write can follow yet, and a seal would cancel the purge of all logs on that list.
+            if (await life.IsClosingAsync(StateRecord.GenerationOf(latest.Record)).ConfigureAwait(false))
+                return true;
             if (await life.IsOverAsync(StateRecord.GenerationOf(latest.Record), writes: true).ConfigureAwait(false))
                 return false;
             // The sweep and the feeds need the name of each tombstone.

@@ -32,6 +32,34 @@ public sealed partial class PurgeTests
         Assert.Null((await ActivateAsync("n2")).Text);
     }
 
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task The_clear_of_a_closed_log_cancels_no_purge(bool isOfOperator)
+    {
+        var cart = await WriteAndClearAsync();
+        var lists = (await CloseAsync()).Of(PurgeList.Log);
+
+        await (isOfOperator ? ChangeAsync(null) : (Task)cart.ClearAsync());
+
+        Proposal own = new(ProposalId.New(), PurgeList.Encode([Log])!);
+        await _nodes.RunAsync(async () => Assert.Equal(own, await lists.DecideAsync(0, own)));
+        _time.Advance(PurgeList.Interval);
+        await cart.WriteAsync("again");
+    }
+
+    [Fact]
+    public async Task The_clear_of_a_closed_log_ends_a_failed_write_that_has_cancelled_the_purge()
+    {
+        await WriteAndClearAsync();
+        var logs = await CloseAsync();
+        await _nodes.RunAsync(() => logs.Of(PurgeList.Log).DecideAsync(0, PurgeList.Empty));
+        VoteAlone(slot: 4, generation: 1);
+
+        Assert.Equal(StateChangeOutcome.Unchanged, (await ChangeAsync(null)).Outcome);
+
+        _nodes.Down = "n3";
+        Assert.Null((await ActivateAsync("n2")).Text);
+    }
+
     [Fact]
     public async Task An_unchanged_write_ends_a_failed_write_and_keeps_the_ETag()
     {
@@ -128,10 +156,22 @@ public sealed partial class PurgeTests
     }
 
     /// <summary>The lowest id wins every tie.</summary>
-    private void VoteAlone(long slot)
+    private void VoteAlone(long slot, long generation = 0)
     {
         var write = new Proposal(new(new Guid([.. new byte[15], 1])), StateRecord.Whole("""{"Text":"failed"}"""u8.ToArray())!);
-        _nodes.Repeat([(0, new RegisterMessage(new SlotKey(Log, slot).Key, new Accept(Ballot.Fast, write)))]);
+        _nodes.Repeat([(0, new RegisterMessage(new SlotKey(Log, slot).Key, new Accept(Ballot.Fast, write)) { Generation = generation })]);
+    }
+
+    /// <summary>As a collector that has yet to propose its list.</summary>
+    private async Task<GrainLogs> CloseAsync()
+    {
+        var logs = new CartStorage(_nodes.Start("n1"), _time).Logs;
+        await _nodes.RunAsync(async () =>
+        {
+            var cleared = await logs.StateOf(Log).FindAsync(0);
+            await cleared.Life.DecideAsync(cleared.End, new(ProposalId.New(), StateRecord.Closed(1)));
+        });
+        return logs;
     }
 
     private async Task<StateChangeResult> ChangeAsync(byte[]? bytes, string? etag = null, bool isDryRun = false)

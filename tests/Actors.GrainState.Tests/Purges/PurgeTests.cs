@@ -170,12 +170,7 @@ public sealed partial class PurgeTests
     {
         _nodes = new(nodes);
         var cart = await WriteAndClearAsync();
-        var logs = new CartStorage(_nodes.Start("n1"), _time).Logs;
-        await _nodes.RunAsync(async () =>
-        {
-            var cleared = await logs.StateOf(Log).FindAsync(0);
-            await cleared.Life.DecideAsync(cleared.End, new(ProposalId.New(), StateRecord.Closed(1)));
-        });
+        var logs = await CloseAsync();
         _nodes.Down = down;
         if (isListed)
             await _nodes.RunAsync(() => logs.Of(PurgeList.Log).DecideAsync(0, new(ProposalId.New(), PurgeList.Encode([Log])!)));

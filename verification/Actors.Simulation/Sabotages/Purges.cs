@@ -60,6 +60,14 @@ internal sealed class ClearByRead : PurgeWorlds
         position is { ETag: null, Open.Count: 0 } && (await log.FindAsync(0)).IsErased;
 }
 
+/// <summary>A clear decides nothing in a closed log, although the list may have left that log to its writers.</summary>
+internal sealed class ClosedNeedsNoSeal : PurgeWorlds
+{
+    public override async Task<bool> TryClearAbsentAsync(StateLog log, StatePosition position) =>
+        (position is { ETag: null, Open.Count: 0 } && StateRecord.GenerationOf((await log.FindAsync(0)).Record) is not null)
+        || await log.TryClearAbsentAsync(position);
+}
+
 /// <summary>A collector goes on without the nodes that lag or do not answer.</summary>
 internal sealed class PurgeWithoutAll : PurgeWorlds
 {

@@ -124,6 +124,7 @@ internal sealed record Sabotage(string Name, string Mistake, Func<Boundary> Make
         new("ignore-closed", "read and write a closed log without a look at the list", () => new IgnoreClosed()),
         new("forget-votes", "report a conflict for a trimmed or purged slot that the write may have won", () => new ForgetVotes()),
         new("clear-by-read", "confirm a clear because a majority shows no state", () => new ClearByRead()),
+        new("closed-needs-no-seal", "confirm the clear of a closed log without a look at the list", () => new ClosedNeedsNoSeal()),
         new("purge-without-all", "begin a purge before all nodes have applied the last one", () => new PurgeWithoutAll()),
         new("inherit-two-lives", "inherit from a store that lags by a purge", () => new MergeTwoLives(PageUse.Inheritance)),
         new("back-up-two-lives", "back up such a store as it is", () => new MergeTwoLives(PageUse.Backup)),
