@@ -114,6 +114,8 @@ internal sealed class MadeUpData : ISiloData
         return Task.FromResult(new ReminderPage(found, null, found.Count));
     }
 
+    public Task<GrainClass[]> ListClassesAsync(CancellationToken cancellationToken) => throw new NotSupportedException();
+
     public Task<bool> RemoveReminderAsync(string grain, string name, CancellationToken cancellationToken) =>
         Task.FromResult(Reminders.TryRemove((grain, name), out _));
 

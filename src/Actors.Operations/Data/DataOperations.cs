@@ -14,6 +14,7 @@ internal static class DataOperations
     public static readonly Operation<States, StateRows> ListStates = Read<States, StateRows>("GET states");
     public static readonly Operation<Page, RegisterRows> ListRegisters = Read<Page, RegisterRows>("GET registers");
     public static readonly Operation<Page, ReminderPage> ListReminders = Read<Page, ReminderPage>("GET reminders");
+    public static readonly Operation<Nothing, GrainClass[]> ListClasses = Read<Nothing, GrainClass[]>("GET grains/classes");
     public static readonly Operation<Count, Usage> GetUsage = Read<Count, Usage>("GET usage");
     public static readonly Operation<Edit, StateChangeResult> CheckState = Read<Edit, StateChangeResult>("POST states/check");
     public static readonly Operation<Batch, StateChangeResult[]> CheckRevert = Read<Batch, StateChangeResult[]>("POST states/revert/check");

@@ -28,6 +28,9 @@ internal interface ILiveData : IStoredData
     /// <inheritdoc cref="IRegisters.ListPageAsync"/>
     Task<RegisterListPage> ListRegistersAsync(string prefix, string? after, int limit, CancellationToken cancellationToken);
 
+    /// <summary>The grain classes of the silos that answer and run the node's release.</summary>
+    Task<GrainClass[]> ListClassesAsync(CancellationToken cancellationToken);
+
     /// <summary>Lists reminders in the ordinal order of their grains and names.</summary>
     /// <param name="prefix">What the ids of their grains begin with.</param>
     /// <param name="after">The token of the page before; null for the first page.</param>

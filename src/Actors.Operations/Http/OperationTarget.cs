@@ -80,6 +80,19 @@ internal abstract class OperationTarget : IBackupNode, ILiveData
     public async Task<RegisterListPage> ListRegistersAsync(string prefix, string? after, int limit, CancellationToken token) =>
         (await CallAsync(DataOperations.ListRegisters, new(prefix, after, limit), token)).ToPage();
 
+    /// <summary>A node of 0.8 knows none.</summary>
+    public async Task<GrainClass[]> ListClassesAsync(CancellationToken token)
+    {
+        try
+        {
+            return await CallAsync(DataOperations.ListClasses, new(), token);
+        }
+        catch (RefusedException refusal) when (refusal.IsNotFound)
+        {
+            return [];
+        }
+    }
+
     public Task<ReminderPage> ListRemindersAsync(string prefix, string? after, int limit, CancellationToken token) =>
         CallAsync(DataOperations.ListReminders, new(prefix, after, limit), token);
 

@@ -22,6 +22,7 @@ namespace Actors.Operations;
 [JsonSerializable(typeof(StateChangeResult[]))]
 [JsonSerializable(typeof(RegisterRows))]
 [JsonSerializable(typeof(ReminderPage))]
+[JsonSerializable(typeof(GrainClass[]))]
 [JsonSerializable(typeof(RenameStep))]
 [JsonSerializable(typeof(Usage))]
 [JsonSerializable(typeof(CompactionStatus))]

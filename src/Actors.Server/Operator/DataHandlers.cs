@@ -20,6 +20,7 @@ internal static class DataHandlers
         handlers.On(DataOperations.ListReminders, (page, silo) =>
             Data(silo).ListRemindersAsync(page.Prefix, page.After, page.Limit, silo.Ended)
         );
+        handlers.On(DataOperations.ListClasses, (_, silo) => Data(silo).ListClassesAsync(silo.Ended));
         handlers.On(DataOperations.GetUsage, (count, silo) => Data(silo).GetUsageAsync(count.Recount, silo.Ended));
         handlers.On(DataOperations.CheckState, (edit, silo) => Data(silo).ChangeStateAsync(edit.ToChange(isDryRun: true), silo.Ended));
         handlers.On(DataOperations.ChangeState, (edit, silo) => Data(silo).ChangeStateAsync(edit.ToChange(isDryRun: false), ToTheEnd));

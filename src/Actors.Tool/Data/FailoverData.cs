@@ -20,6 +20,8 @@ internal sealed class FailoverData(Lazy<Task<IReadOnlyList<ILiveData>>> nodes, T
     public Task<RegisterListPage> ListRegistersAsync(string prefix, string? after, int limit, CancellationToken token) =>
         AskAsync((node, _) => node.ListRegistersAsync(prefix, after, limit, token), token);
 
+    public Task<GrainClass[]> ListClassesAsync(CancellationToken token) => AskAsync((node, _) => node.ListClassesAsync(token), token);
+
     public Task<ReminderPage> ListRemindersAsync(string prefix, string? after, int limit, CancellationToken token) =>
         AskAsync((node, _) => node.ListRemindersAsync(prefix, after, limit, token), token);
 

@@ -114,8 +114,8 @@ internal static class StateChangeCommands
             var several => throw StateSearch.Several(query.Prefix, StateSearch.NamesOf(several)),
         };
 
-    /// <summary>The states that a grain could have: those of its type in the stores, or a named one that a class declares. The tombstone
-    /// of a mistyped grain type would keep purges waiting for that class.</summary>
+    /// <summary>The states that a grain could have: those of its type in the stores or in its class, or a named one that a silo knows. The
+    /// tombstone of a mistyped grain type would keep purges waiting for that class.</summary>
     private static async Task<List<GrainStateId>> FindAbsentAsync(
         ILiveData data,
         StateSearch search,
@@ -124,7 +124,8 @@ internal static class StateChangeCommands
     )
     {
         var (grain, names) = (GrainId.Parse(query.Prefix), await search.FindNamesAsync(GrainNames.TypeOf(query.Prefix)));
-        List<GrainStateId> ids = [.. names.Select(name => new GrainStateId(grain, name.State, name.Storage)).Where(query.Selects)];
+        var declared = GrainClass.Of(query.Prefix, await data.ListClassesAsync(token))?.OwnStates() ?? [];
+        var ids = names.Union(declared).Select(name => new GrainStateId(grain, name.State, name.Storage)).Where(query.Selects).ToList();
         if (ids.Count > 0 || query.State is not { } state)
             return ids;
         GrainStateId named = query.Storage is { } storage ? new(grain, state, storage) : new(grain, state);

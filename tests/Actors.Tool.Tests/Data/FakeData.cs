@@ -100,6 +100,8 @@ internal sealed class FakeData : ILiveData
         return Task.FromResult(new ReminderPage([.. all.Skip(at).Take(1)], at + 1 < all.Count ? $"{at + 1}" : null, all.Count));
     }
 
+    public Task<GrainClass[]> ListClassesAsync(CancellationToken cancellationToken) => Task.FromResult<GrainClass[]>([]);
+
     public Task<bool> RemoveReminderAsync(string grain, string name, CancellationToken cancellationToken) =>
         Task.FromResult(Reminders.RemoveAll(each => each.Grain == grain && each.Name == name) > 0);
 

@@ -115,6 +115,21 @@ public sealed class RealDataTests(RealDataTests.Application application) : DataT
     }
 
     [Fact]
+    public async Task A_change_with_nothing_to_do_ends_the_activation_that_holds_an_unwritten_value()
+    {
+        // No grain of this type has a state yet, so only the class tells the state's name.
+        var note = Connect().GetGrain<IUnsavedNoteGrain>("ada");
+        await note.HoldAsync("failed");
+        await ExpectAsync(1, "state clear unsavednote/ada", "has no state");
+        Assert.Equal("", await note.SaveAsync());
+
+        await note.HoldAsync("failed");
+        await ExpectAsync(0, "state set unsavednote/ada []", "active:");
+        Assert.StartsWith("unchanged:", Tool.Output, StringComparison.Ordinal);
+        Assert.Equal("", await note.SaveAsync());
+    }
+
+    [Fact]
     public async Task Reminders_and_registers_are_listed()
     {
         var grains = Connect();
@@ -191,5 +206,28 @@ public sealed class CartGrain([PersistentState("items")] IPersistentState<CartGr
     public sealed class Cart
     {
         public List<string> Items { get; set; } = [];
+    }
+}
+
+public interface IUnsavedNoteGrain : IGrainWithStringKey
+{
+    /// <summary>Leaves a line in memory, as a failed write does.</summary>
+    Task HoldAsync(string line);
+
+    Task<string> SaveAsync();
+}
+
+public sealed class UnsavedNoteGrain([PersistentState("lines")] IPersistentState<List<string>> lines) : Grain, IUnsavedNoteGrain
+{
+    public Task HoldAsync(string line)
+    {
+        lines.State.Add(line);
+        return Task.CompletedTask;
+    }
+
+    public async Task<string> SaveAsync()
+    {
+        await lines.WriteStateAsync();
+        return string.Join(' ', lines.State);
     }
 }

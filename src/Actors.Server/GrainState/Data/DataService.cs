@@ -35,6 +35,10 @@ internal interface IDataService : IGrainService
     [Alias("deactivate-all")]
     Task DeactivateAllAsync(string[] grains);
 
+    /// <summary><see cref="RunningClasses.Own"/> as JSON.</summary>
+    [Alias("list-classes")]
+    Task<byte[]> ListClassesAsync();
+
     /// <summary>A <see cref="ReminderPage"/> as JSON.</summary>
     [Alias("list-reminders")]
     Task<byte[]> ListRemindersAsync(string prefix, string? after, int limit);
@@ -78,6 +82,11 @@ internal sealed class DataService(GrainId id, Silo silo, ILoggerFactory loggers,
     public Task<bool[]> DeactivateEachAsync(string[] grains) => Task.WhenAll(grains.Select(DeactivateAsync));
 
     public Task DeactivateAllAsync(string[] grains) => DeactivateEachAsync(grains);
+
+    public Task<byte[]> ListClassesAsync() =>
+        Task.FromResult(
+            JsonSerializer.SerializeToUtf8Bytes(services.GetRequiredService<RunningClasses>().Own, OperatorJson.Default.GrainClassArray)
+        );
 
     public async Task<byte[]> ListRemindersAsync(string prefix, string? after, int limit) =>
         JsonSerializer.SerializeToUtf8Bytes(

@@ -57,7 +57,8 @@ internal sealed class StateClasses(GrainClassMap grains)
         }
     }
 
-    private static DeclaredState[] Declared(Type grain)
+    /// <summary>The states of a grain class, which may be a generic definition.</summary>
+    public static DeclaredState[] Declared(Type grain)
     {
         var states = new List<DeclaredState>();
         foreach (var parameter in grain.GetConstructors().SelectMany(constructor => constructor.GetParameters()))

@@ -127,9 +127,10 @@ internal sealed class StateEditor(IServiceProvider services, StateClasses classe
             : null;
     }
 
-    /// <summary>A change that is repeated after an unknown outcome finds its own version.</summary>
+    /// <summary>Also if the state is unchanged: the activation may hold the value of a failed write, and would store it with its next
+    /// one.</summary>
     private async Task<StateChangeResult> DeactivateAsync(StateChange change, StateChangeResult result) =>
-        change.IsDryRun || change.IsRevert || change.IsBatched || result.Refusal is not null || result.ETag == change.ETag
+        change.IsDryRun || change.IsRevert || change.IsBatched || result.Refusal is not null
             ? result
             : result with
             {

@@ -17,6 +17,7 @@ internal sealed class StoredData(
     StateChanges editors,
     StoredReminders reminders,
     TypeRenamer renamer,
+    RunningClasses classes,
     IClusterManifestProvider manifests
 ) : ISiloData
 {
@@ -33,6 +34,7 @@ internal sealed class StoredData(
         services.AddSingleton<ActiveGrains>();
         services.AddSingleton<StateEditor>();
         services.AddSingleton<StateChanges>();
+        services.AddSingleton<RunningClasses>();
         services.AddSingleton<ReminderList>();
         services.AddSingleton<StoredReminders>();
         services.AddSingleton<TypeRenamer>();
@@ -78,6 +80,9 @@ internal sealed class StoredData(
     /// <inheritdoc/>
     public Task<LogPage> ListLogsAsync(string prefix, string? after, int limit, CancellationToken cancellationToken) =>
         LogListing.ReadAsync(request => silo.Registers.ReadRangeAsync(request, cancellationToken), prefix, after, limit);
+
+    /// <inheritdoc/>
+    public Task<GrainClass[]> ListClassesAsync(CancellationToken cancellationToken) => classes.ListAsync(cancellationToken);
 
     /// <inheritdoc/>
     public async Task<ReminderPage> ListRemindersAsync(string prefix, string? after, int limit, CancellationToken cancellationToken)
