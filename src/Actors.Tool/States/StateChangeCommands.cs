@@ -7,6 +7,7 @@ namespace Actors.Tool;
 internal static class StateChangeCommands
 {
     private const string Advice = "The change may still take effect: check with 'state get' before you retry.",
+        IdIsStored = "The nodes now store the id, to block earlier failed writes. To erase the id, run 'actors compact'.",
         Active = "An active grain is asked to deactivate, and its next write is refused; until then it may answer with the old state.";
 
     public static Command Set(DataAccess access)
@@ -86,9 +87,12 @@ internal static class StateChangeCommands
             if (present is null && parsed.GetValue(ifETag) is null)
             {
                 // A failed first write shows in no list. This clear ends such a write, or completes it.
+                var isStored = false;
                 foreach (var id in await FindAbsentAsync(data, search, query, cancellationToken))
-                    await data.ChangeStateAsync(new(id, Bytes: null, ETag: null), cancellationToken);
+                    isStored |= await data.ChangeStateAsync(new(id, Bytes: null, ETag: null), cancellationToken) is { Refusal: null };
                 present = await FindOneAsync(search, query, withBytes: false);
+                if (present is null && isStored)
+                    return Answer.Failure(ExitCode.Lost, "missing", $"{await search.WhyEmptyAsync(query)} {IdIsStored}");
             }
             return present is not null
                 ? await ChangeAsync(data, search, new(present.Id, null, parsed.GetValue(ifETag) ?? present.ETag), cancellationToken)

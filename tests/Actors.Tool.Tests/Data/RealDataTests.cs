@@ -112,6 +112,7 @@ public sealed class RealDataTests(RealDataTests.Application application) : DataT
         var slot = new SlotKey($"grains/Default/items/{type}%2FD1", 0).Key;
         var read = await application.Services.GetRequiredService<IRegisters>().ReadAsync(slot, TestContext.Current.CancellationToken);
         Assert.Equal(decides, read.Proposal is not null);
+        Assert.Equal(decides, Tool.Error.Contains("run 'actors compact'", StringComparison.Ordinal));
     }
 
     [Fact]
