@@ -14,12 +14,19 @@ internal sealed record CompactionStatus(IReadOnlyList<NodeCompaction> Nodes, lon
     /// <summary>The feeds that have not passed on all erasures. Null in the same cases.</summary>
     public IReadOnlyList<FeedStatus>? Feeds { get; init; }
 
+    /// <summary>What else may have traces of erased grains. Null in the same cases, and from a node of 0.8.</summary>
+    public IReadOnlyList<KeptData>? Stays { get; init; }
+
+    /// <summary>Whether the sweep waits for the queues of streams.</summary>
+    public bool TrimsQueues { get; init; }
+
     [JsonIgnore]
     public bool IsOver => Nodes.All(node => node.State != CompactionState.Running);
 
     /// <summary>How far it is, for people.</summary>
     public string Progress() =>
-        Swept is { } swept
+        TrimsQueues ? "Trimming the delivered events of streams."
+        : Swept is { } swept
             ? $"Sweeping old versions: {swept:N0} {(swept == 1 ? "state" : "states")} checked."
             : string.Join(
                 "; ",
@@ -49,6 +56,7 @@ internal sealed record CompactionStatus(IReadOnlyList<NodeCompaction> Nodes, lon
                     + "Fix that, and compact again.",
             KeptIdCount = Kept?.Count ?? 0,
             KeptIds = Kept?.Ids ?? [],
+            KeptData = Stays ?? [],
         };
     }
 

@@ -6,6 +6,7 @@ using Actors.Protocol.Log;
 using Actors.Protocol.Register;
 using Actors.Server.Hosting;
 using Actors.Server.Sharing;
+using Actors.Server.Streaming;
 using Actors.Server.Timelines;
 using Actors.Streaming.Agents;
 using Actors.Streaming.Failures;
@@ -167,9 +168,10 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
         var agents = _services.GetRequiredService<IOptionsMonitor<StreamPullingAgentOptions>>().Get(Name);
         var cache = new EventCache(_options.CacheBytes, agents.BatchContainerBatchSize, _time);
         var logger = _services.GetRequiredService<ILogger<StreamQueue>>();
+        var progress = new ProgressLog(new LogSlots(Registers, $"{log.Name}/progress"));
         var recorder = new ProgressRecorder(
             log,
-            new ProgressLog(new LogSlots(Registers, $"{log.Name}/progress")),
+            progress,
             new LastEventsLog(new LogSlots(Registers, $"{log.Name}/last"), log, _serializer),
             cache,
             Limits,
@@ -180,6 +182,7 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
         _delivered[queueId] = new StreamQueue(log, recorder, cache, overdue, _serializer, _time, logger)
         {
             Drill = _services.GetService<DrillGate>(),
+            Erasure = new(IStreamErasure.EventsOf(Name), log, progress, recorder, () => Limits().Retention, _time),
         };
         var agent = PullingAgent.TakeOver(_services, Name, cache);
         if (queueId == _mapper.GetAllQueues().First())

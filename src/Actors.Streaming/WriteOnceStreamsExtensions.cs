@@ -11,6 +11,7 @@ using Actors.Streaming.Failures;
 using Actors.Streaming.Orleans10;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 using Orleans.Metadata;
@@ -85,6 +86,10 @@ public static class WriteOnceStreamsExtensions
         );
         builder.Services.AddKeyedSingleton<IStreamFailures>(name, static (services, name) => FailuresOf(services, name));
         builder.Services.AddKeyedSingleton<IFailedDeliveries>(name, static (services, name) => FailuresOf(services, name));
+        builder.Services.AddSingleton<IStreamErasure>(services => new StreamErasure(
+            claim.IsMet ? StreamAdapterFactory.Of(services, name) : null,
+            services.GetRequiredService<ILogger<StreamErasure>>()
+        ));
         builder.Services.AddSingleton<IProblemSource>(services =>
             claim.IsMet ? new StreamProblems(StreamAdapterFactory.Of(services, name), services) : new NoProblems()
         );

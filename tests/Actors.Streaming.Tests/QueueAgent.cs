@@ -28,9 +28,10 @@ internal sealed class QueueAgent : IAsyncDisposable
         waitsBy ??= TimeProvider.System;
         var cache = new EventCache(options.CacheBytes, 1, waitsBy);
         var lastEvents = new LastEventsLog(new LogSlots(registers, $"{Name}/last"), Log, Serializer);
+        var progress = ProgressOf(registers);
         var recorder = new ProgressRecorder(
             Log,
-            ProgressOf(registers),
+            progress,
             lastEvents,
             cache,
             () => options,
@@ -38,7 +39,10 @@ internal sealed class QueueAgent : IAsyncDisposable
             NullLogger.Instance
         );
         var overdue = new OverdueEvents(Log, cache, Failures, TimeSpan.FromMinutes(1), Serializer, waitsBy, NullLogger.Instance);
-        Queue = new StreamQueue(Log, recorder, cache, overdue, Serializer, waitsBy, NullLogger.Instance);
+        Queue = new StreamQueue(Log, recorder, cache, overdue, Serializer, waitsBy, NullLogger.Instance)
+        {
+            Erasure = new("events", Log, progress, recorder, () => options.Retention, recordsBy ?? TimeProvider.System),
+        };
     }
 
     public static StreamId A { get; } = StreamId.Create("tests", "a");

@@ -220,7 +220,7 @@ public interface IClusterOperator
     Task<string?> BeginFormatAsync(bool despiteClients = false, CancellationToken cancellationToken = default) => throw TooOld();
 
     /// <summary>Erases cleared and overwritten state from the files of all nodes now, while they serve, as <c>actors compact</c> does.
-    /// Older backups keep that state.</summary>
+    /// It also erases the delivered events of streams that are past their retention. Older backups keep that data.</summary>
     /// <param name="progress">Told how far it is, in words for people; null if that does not matter.</param>
     /// <param name="cancellationToken">Ends the call. A node that has begun to compact goes on.</param>
     /// <returns>Whether all is erased, and the ids that stay. If a node is down, it is not: call again when that is back.</returns>

@@ -13,14 +13,15 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.Server.Compaction;
 
-/// <summary>Has all nodes remove from their files what was cleared or overwritten before: this node sweeps the cluster, and then each node
-/// compacts.</summary>
+/// <summary>Has all nodes remove from their files what was cleared or overwritten before: the queues of streams are trimmed, this
+/// node sweeps the cluster, and then each node compacts.</summary>
 internal sealed class ClusterCompaction(
     RegisterHost registers,
     MembershipHost membership,
     CompactionJobs own,
     Sweeper sweeper,
     ClusterRepair repair,
+    QueueTrims queues,
     IServiceProvider services,
     [OwnClock] TimeProvider time
 )
@@ -34,16 +35,17 @@ internal sealed class ClusterCompaction(
         var status = new CompactionStatus([
             .. registers.Node.Layout.Nodes.Select(node => new NodeCompaction(node, CompactionState.Running)),
         ]);
-        var swept = 0L;
-        var sweeping = SweepAsync(logs => Volatile.Write(ref swept, logs), cancellationToken);
+        var (swept, trims) = (0L, false);
+        var sweeping = SweepAsync(now => Volatile.Write(ref trims, now), logs => Volatile.Write(ref swept, logs), cancellationToken);
         do
         {
             yield return status with
             {
                 Swept = Volatile.Read(ref swept),
+                TrimsQueues = Volatile.Read(ref trims),
             };
         } while (await Task.WhenAny(sweeping, Task.Delay(Interval, time, CancellationToken.None)) != sweeping);
-        var (missed, problem, kept, behind) = await sweeping;
+        var (missed, problem, kept, behind, stays) = await sweeping;
         var full = missed.Count > 0 || problem is not null ? await FindFullDisksAsync() : [];
         if (problem is not null)
             problem = string.Join(' ', full.Values.Append(problem));
@@ -54,6 +56,7 @@ internal sealed class ClusterCompaction(
             {
                 Kept = kept,
                 Feeds = behind,
+                Stays = stays,
             };
             if (status.IsOver)
                 yield break;
@@ -78,23 +81,25 @@ internal sealed class ClusterCompaction(
             };
 
     /// <summary>If it fails, the nodes still remove what they have deleted.</summary>
-    private async Task<(IReadOnlyList<string> Missed, string? Problem, KeptGrains? Kept, IReadOnlyList<FeedStatus>? Feeds)> SweepAsync(
-        Action<long> onLogs,
-        CancellationToken cancellationToken
-    )
+    private async Task<Swept> SweepAsync(Action<bool> onTrims, Action<long> onLogs, CancellationToken cancellationToken)
     {
         try
         {
+            // First, because the sweep brings the queues' floors to a node that has missed them.
+            var events = await queues.RunAsync(() => onTrims(true), cancellationToken);
+            onTrims(false);
             var result = await sweeper.RunAsync(onLogs, cancellationToken);
             // A node that is missed is named anyway.
             var names = result.Missed.Count == 0 ? result.NamesStayBecause ?? await EmptyJournalsAsync(cancellationToken) : null;
-            var kept = await ActivatorUtilities.CreateInstance<KeptIds>(services).FindAsync(cancellationToken);
+            var ids = ActivatorUtilities.CreateInstance<KeptIds>(services);
+            var kept = await ids.FindAsync(cancellationToken);
             var behind = await services.GetRequiredService<StateFeeds>().FindUnerasedAsync(cancellationToken);
-            return (result.Missed, result.Failed > 0 ? $"The node could not trim {result.Failed} of the logs." : names, kept, behind);
+            var problem = result.Failed > 0 ? $"The node could not trim {result.Failed} of the logs." : names;
+            return new(result.Missed, problem, kept, behind, [.. events, .. await ids.FindMachinesAsync(registers.Format, cancellationToken)]);
         }
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
         {
-            return ([], exception.Message, null, null);
+            return new([], exception.Message, null, null, null);
         }
     }
 
@@ -136,4 +141,12 @@ internal sealed class ClusterCompaction(
                 OperatorJson.Default.NodeCompaction
             );
     }
+
+    private sealed record Swept(
+        IReadOnlyList<string> Missed,
+        string? Problem,
+        KeptGrains? Kept,
+        IReadOnlyList<FeedStatus>? Feeds,
+        IReadOnlyList<KeptData>? Stays
+    );
 }

@@ -23,7 +23,8 @@ internal sealed partial class Compactor(
     Scheduler scheduler,
     JobHost host,
     ILogger<Compactor> logger,
-    NoteErasure? notes = null
+    NoteErasure? notes = null,
+    QueueTrims? queues = null
 ) : ServingWork(host, "compaction"), IProblemSource, IStoreFiles
 {
     /// <summary>How many checks pass before a failed compaction is tried again, and before a node that was down is overdue.</summary>
@@ -63,6 +64,7 @@ internal sealed partial class Compactor(
     public static void Add(IServiceCollection services)
     {
         services.AddSingleton<NoteErasure>();
+        services.AddSingleton<QueueTrims>();
         services.AddSingleton<Compactor>();
         services.AddHostedService(static services => services.GetRequiredService<Compactor>());
         services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<Compactor>());
@@ -92,8 +94,7 @@ internal sealed partial class Compactor(
     {
         // The rest is for the work itself. Nodes that were started together do not compact together.
         var due = Within * (0.5 + (Random.Shared.NextDouble() / 4));
-        // The store ends a compaction when it closes.
-        var routine = new Routine(Subject, _failures, token => PassAsync(Within / 8).WaitAsync(token))
+        var routine = new Routine(Subject, _failures, BackgroundPassAsync)
         {
             First = Check,
             Check = Check,
@@ -103,6 +104,16 @@ internal sealed partial class Compactor(
                 && (_failures.Find(Subject) is { } failure ? time.GetElapsedTime(failure.At) >= PatienceChecks * Check : !(Age < due)),
         };
         return store.Files is null ? Task.CompletedTask : scheduler.Until(stoppingToken).RunAsync(routine);
+    }
+
+    private async Task<PassResult> BackgroundPassAsync(CancellationToken stopping)
+    {
+        // The files are compacted on time even if the queues take long.
+        if (queues is not null)
+            await queues.RunInBackgroundAsync(stopping).WaitAsync(Within / 16, time, stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        stopping.ThrowIfCancellationRequested();
+        // The store ends a compaction when it closes.
+        return await PassAsync(Within / 8).WaitAsync(stopping);
     }
 
     private async Task<PassResult> PassAsync(TimeSpan patience)

@@ -1,6 +1,7 @@
 using Actors.GrainState.Versions;
 using Actors.Operations;
 using Actors.Protocol.Declarations;
+using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 using Actors.Server.Declarations;
@@ -38,6 +39,26 @@ internal sealed class KeptIds(SiloRegisters silo, GrainLogs logs, DeclaredSilos 
         kept.UnionWith(fenced);
         return new(kept.Count, [.. kept.Order(StringComparer.Ordinal).Take(KeptGrains.NamedMax)]);
     }
+
+    /// <summary>The state machines of running silos that have the ids of grains. No command makes them take a snapshot.</summary>
+    /// <param name="format">That of the cluster.</param>
+    public async Task<IEnumerable<KeptData>> FindMachinesAsync(int format, CancellationToken cancellationToken) =>
+        from feature in (await silos.AllAsync(Patience, cancellationToken))
+            .SelectMany(each => each.Declaration?.Features ?? [])
+            .Where(feature => feature.IsOurs())
+            .DistinctBy(feature => (feature.Kind, feature.Name))
+        where feature.Kind == FeatureKinds.Directory || (feature.Kind == FeatureKinds.Reminders && format < FormatRange.Fifth)
+        select feature.Kind == FeatureKinds.Directory
+            ? new KeptData
+            {
+                Subject = $"ids of deactivated grains in grain directory '{feature.Name}'",
+                Reason = "They stay for two more snapshots of the directory.",
+            }
+            : new KeptData
+            {
+                Subject = "removed reminders",
+                Reason = $"They stay for two more snapshots of their table, or until format {FormatRange.Fifth} begins.",
+            };
 
     private IAsyncEnumerable<KeyValuePair<RegisterKey, AcceptorState>> HeadsAsync(string family, CancellationToken cancellationToken) =>
         silo.PagesAsync(RangeKind.Heads, KeySpace.Log + family, cancellationToken).SelectMany(page => page.Registers);

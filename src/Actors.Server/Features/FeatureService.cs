@@ -27,6 +27,10 @@ internal interface IFeatureService : IGrainService
     /// <inheritdoc cref="IClusterFailures.EndAsync"/>
     [Alias("end-failure")]
     Task<bool> EndFailureAsync(string provider, long id, bool sendsAgain);
+
+    /// <summary><see cref="IStreamErasure.TrimAsync"/> of all providers, as JSON.</summary>
+    [Alias("trim-queues"), ResponseTimeout("00:06:00")]
+    Task<byte[]> TrimQueuesAsync();
 }
 
 /// <inheritdoc cref="IFeatureService"/>
@@ -35,6 +39,9 @@ internal sealed class FeatureService(GrainId id, Silo silo, ILoggerFactory logge
         IFeatureService
 {
     public const string Name = "actors.features";
+
+    /// <summary>A queue takes a thousand decisions. The caller waits a minute longer.</summary>
+    private static readonly TimeSpan TrimMax = TimeSpan.FromMinutes(5);
 
     public Task<bool> GreetAsync() => Task.FromResult(true);
 
@@ -57,6 +64,14 @@ internal sealed class FeatureService(GrainId id, Silo silo, ILoggerFactory logge
 
     public Task<bool> EndFailureAsync(string provider, long id, bool sendsAgain) =>
         Task.Run(() => sendsAgain ? FailuresOf(provider).SendAgainAsync(id, default) : FailuresOf(provider).RemoveAsync(id, default));
+
+    public Task<byte[]> TrimQueuesAsync() =>
+        Task.Run(async () =>
+        {
+            using var late = new CancellationTokenSource(TrimMax, services.OwnClock());
+            var trimmed = await Task.WhenAll(services.GetServices<IStreamErasure>().Select(provider => provider.TrimAsync(late.Token)));
+            return JsonSerializer.SerializeToUtf8Bytes(trimmed.SelectMany(queues => queues).ToArray(), ReflectedJson.Web);
+        });
 
     private IFailedDeliveries FailuresOf(string provider) => services.GetRequiredKeyedService<IFailedDeliveries>(provider);
 }

@@ -35,6 +35,7 @@ internal sealed partial class ProgressRecorder(
     private static readonly TimeSpan AgesEvery = TimeSpan.FromSeconds(5);
 
     private Task _recording = Task.CompletedTask;
+    private TaskCompletionSource<(QueueProgress Progress, long Needed)>? _asked;
     private QueueProgress _recorded = QueueProgress.None;
     private long _bytesBefore,
         _recordedAt,
@@ -57,11 +58,24 @@ internal sealed partial class ProgressRecorder(
     /// <summary>Begins to record, if it is time. Call it as <see cref="EventCache.FindDelivery"/>.</summary>
     public void RecordWhenDue()
     {
-        var every = cache.Subscriptions.HasNewReplay ? NewReplayEvery : Every;
+        var every =
+            Volatile.Read(ref _asked) is not null ? TimeSpan.Zero
+            : cache.Subscriptions.HasNewReplay ? NewReplayEvery
+            : Every;
         if (!_recording.IsCompleted || cache.DeliveryAtEnd is not null || time.GetElapsedTime(_recordedAt) < every)
             return;
         (_recordedAt, cache.Subscriptions.HasNewReplay) = (time.GetTimestamp(), false);
-        _recording = RecordAsync(cache.FindDelivery(), isEnding: false);
+        var asked = Interlocked.Exchange(ref _asked, null);
+        _recording = RecordAsync(cache.FindDelivery(), savesAll: asked is not null, asked);
+    }
+
+    /// <summary>Has the agent's next turn record all that a later agent needs.</summary>
+    /// <returns>The progress, and the first slot from which any subscription or agent may still read.</returns>
+    /// <exception cref="UnknownOutcomeException">The progress was not recorded.</exception>
+    public Task<(QueueProgress Progress, long Needed)> RecordSoonAsync()
+    {
+        var own = new TaskCompletionSource<(QueueProgress Progress, long Needed)>(TaskCreationOptions.RunContinuationsAsynchronously);
+        return (Interlocked.CompareExchange(ref _asked, own, null) ?? own).Task;
     }
 
     /// <summary>Records the progress at the end of the agent.</summary>
@@ -69,7 +83,7 @@ internal sealed partial class ProgressRecorder(
     {
         await _recording.WaitAsync(timeout, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (cache.DeliveryAtEnd is { } delivery && _recording.IsCompleted)
-            await RecordAsync(delivery, isEnding: true).WaitAsync(timeout, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await RecordAsync(delivery, savesAll: true).WaitAsync(timeout, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     private async Task<QueueProgress> ClaimAsync(CancellationToken cancellationToken)
@@ -78,16 +92,17 @@ internal sealed partial class ProgressRecorder(
         return await progress.ClaimAsync(log.Positions.Of(next), cancellationToken).ConfigureAwait(false);
     }
 
-    private async Task RecordAsync(Delivery delivery, bool isEnding)
+    private async Task RecordAsync(Delivery delivery, bool savesAll, TaskCompletionSource<(QueueProgress, long)>? asked = null)
     {
         try
         {
             var delivered = await lastEvents.ReadOnAsync(cache.LastEvents, cache.Lock, delivery.Position).ConfigureAwait(false);
-            var (next, last) = (Summarize(delivery, delivered), EncodeLastEvents(delivered, isEnding));
-            if (last is null && !IsNews(next))
+            var (next, last) = (Summarize(delivery, delivered), EncodeLastEvents(delivered, savesAll));
+            if (last is null && asked is null && !IsNews(next))
                 return;
             if (!await TryWriteAsync(next).ConfigureAwait(false))
             {
+                asked?.SetException(new UnknownOutcomeException("Another silo has begun to deliver the queue."));
                 await ClaimAgainAsync().ConfigureAwait(false);
                 return;
             }
@@ -96,11 +111,14 @@ internal sealed partial class ProgressRecorder(
             if (last is not null)
                 await lastEvents.SaveAsync(delivered, last).ConfigureAwait(false);
             log.Trim(log.Positions.SlotOf(_recorded.Kept));
+            // A replay may have begun since the delivery was found. From now on, none begins before what is kept.
+            asked?.SetResult((_recorded, log.Positions.SlotOf(Math.Min(Math.Min(_recorded.Kept, lastEvents.Saved), cache.FindOldest()))));
         }
         catch (Exception exception)
         {
             // The next attempt records more. Until then, only more events would be repeated.
             LogNotRecorded(log.Name, exception);
+            asked?.TrySetException(exception);
         }
     }
 
@@ -140,14 +158,15 @@ internal sealed partial class ProgressRecorder(
 
     private bool IsNews(QueueProgress summary) =>
         summary.Delivered > _recorded.Delivered
+        || (summary.Delivered == _recorded.Delivered && _recorded.IsDue(time.GetUtcNow(), limits().Retention))
         || summary.Passed != _recorded.Passed
         || !summary.Replays.AsSpan().SequenceEqual(_recorded.Replays)
         || (summary.Ages is not null && time.GetElapsedTime(_writtenAt) >= AgesEvery);
 
-    private byte[]? EncodeLastEvents(long delivered, bool isEnding)
+    private byte[]? EncodeLastEvents(long delivered, bool savesAll)
     {
         lock (cache.Lock)
-            return cache.LastEvents.Position == delivered && lastEvents.IsDue(delivered, isEnding) ? cache.LastEvents.Encode() : null;
+            return cache.LastEvents.Position == delivered && lastEvents.IsDue(delivered, savesAll) ? cache.LastEvents.Encode() : null;
     }
 
     /// <summary>Two silos may deliver the queue, for example while the list of silos changes.</summary>

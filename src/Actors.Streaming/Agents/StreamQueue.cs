@@ -43,6 +43,9 @@ internal sealed class StreamQueue(
     /// <summary>Delays the opening of the queue during a restore drill.</summary>
     public DrillGate? Drill { get; init; }
 
+    /// <summary>Use it only while the queue <see cref="IsRunning"/>.</summary>
+    public required EventErasure Erasure { get; init; }
+
     /// <summary>Whether it is being delivered.</summary>
     public bool IsRunning => _isOpen && !cache.Ended.IsCancellationRequested;
 

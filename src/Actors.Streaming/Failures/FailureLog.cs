@@ -125,6 +125,25 @@ internal sealed class FailureLog(
 
     public Task RemoveAsync(StreamFailure failure) => EndAsync(failure.Id);
 
+    /// <summary>Trims the failures that were sent again or removed, if no other is left.</summary>
+    /// <returns>How many are left.</returns>
+    /// <exception cref="RegisterException">There was no answer.</exception>
+    public async Task<int> EraseEndedAsync(CancellationToken cancellationToken)
+    {
+        if (
+            await log.Tail.FindLastAsync(cancellationToken).ConfigureAwait(false) is { } last
+            && await CountAsync().ConfigureAwait(false) == 0
+        )
+        {
+            await log.Tail.PadAsync(last + 1 + TrimEvery + QueueLog.Window, cancellationToken).ConfigureAwait(false);
+            var needed = await FindNeededAsync(await log.NextAsync(cancellationToken).ConfigureAwait(false)).ConfigureAwait(false);
+            await log.Tail.TrimAsync(needed - QueueLog.Window, cancellationToken).ConfigureAwait(false);
+        }
+        return await CountAsync().ConfigureAwait(false);
+
+        Task<int> CountAsync() => _index.LookAsync(static left => left.Count, cancellationToken);
+    }
+
     private async Task EndAsync(long id)
     {
         await log.AppendAsync(FailureEntry.EncodeEnd(id)).ConfigureAwait(false);
@@ -132,9 +151,15 @@ internal sealed class FailureLog(
         if (next < Volatile.Read(ref _trimAt))
             return;
         Volatile.Write(ref _trimAt, next + TrimEvery);
+        log.Trim(await FindNeededAsync(next).ConfigureAwait(false));
+    }
+
+    /// <summary>The first slot to keep, in a log that has reached another one.</summary>
+    private async Task<long> FindNeededAsync(long next)
+    {
         var oldest = await _index.LookAsync(static left => left.Oldest, default).ConfigureAwait(false);
         // 0.4 finds the first slot that is kept only to so many.
-        log.Trim(Math.Min(next, oldest is { } first ? log.Positions.SlotOf(first) : next) - TrimEvery);
+        return Math.Min(next, oldest is { } first ? log.Positions.SlotOf(first) : next) - TrimEvery;
     }
 
     private Task<bool> IsLeftAsync(long id, CancellationToken cancellationToken) =>

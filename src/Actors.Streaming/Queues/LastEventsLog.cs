@@ -18,6 +18,9 @@ internal sealed class LastEventsLog(LogSlots slots, QueueLog queue, Serializer s
     private long _next,
         _saved;
 
+    /// <summary>The next agent reads the queue from this position on.</summary>
+    public long Saved => _saved;
+
     /// <summary>The last events before a position, as far as they can be known.</summary>
     /// <exception cref="RegisterException">There was no answer.</exception>
     public async Task<LastEvents> LoadAsync(long delivered, CancellationToken cancellationToken)
@@ -48,8 +51,9 @@ internal sealed class LastEventsLog(LogSlots slots, QueueLog queue, Serializer s
         return known.Position < known.Unread ? Math.Min(delivered, known.Position) : delivered;
     }
 
-    /// <summary>Whether to save them as they are before a position. An agent that ends spares the next one all reading.</summary>
-    public bool IsDue(long position, bool isEnding) => isEnding ? position > _saved : SlotsBetween(_saved, position) >= SaveEverySlots;
+    /// <summary>Whether to save them as they are before a position. An agent that ends or erases spares the next one all
+    /// reading.</summary>
+    public bool IsDue(long position, bool savesAll) => savesAll ? position > _saved : SlotsBetween(_saved, position) >= SaveEverySlots;
 
     /// <summary>Saves them, unless another agent has just done so.</summary>
     /// <exception cref="RegisterException">The outcome is unknown.</exception>

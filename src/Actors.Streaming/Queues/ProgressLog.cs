@@ -42,6 +42,9 @@ internal sealed class ProgressLog(LogSlots slots)
     public Task<bool> TryRecordAsync(Func<QueueProgress, QueueProgress> change, CancellationToken cancellationToken) =>
         TryWriteAsync(() => _last.Agent == _agent ? change(_last) : null, cancellationToken);
 
+    /// <summary>Makes the nodes forget the earlier records now: they name the streams that lagged.</summary>
+    public Task TrimAsync(CancellationToken cancellationToken) => slots.TrimAsync(_cursor.Next - 1, cancellationToken);
+
     /// <summary>Appends a record, unless it is null. A slot that is lost may go to an earlier attempt of this agent.</summary>
     private async Task<bool> TryWriteAsync(Func<QueueProgress?> record, CancellationToken cancellationToken) =>
         await _cursor

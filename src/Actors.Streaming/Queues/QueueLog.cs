@@ -35,7 +35,7 @@ internal sealed class QueueLog : IAsyncDisposable
     public QueueLog(IRegisters registers, string name, CallTime timeout, TimeProvider time)
     {
         (_slots, _timeout, _time) = (new LogSlots(registers, name), timeout.Timeout, time);
-        _reader = NewReader();
+        (_reader, Tail) = (NewReader(), new(_slots, this, time));
         var options = new LogOptions { Timeout = _timeout };
         _admission = new(_slots.Gate, name, timeout);
         _driver = new(async token =>
@@ -47,6 +47,8 @@ internal sealed class QueueLog : IAsyncDisposable
     }
 
     public string Name => _slots.Name;
+
+    public QueueTail Tail { get; }
 
     /// <inheritdoc cref="LogSlots.Format"/>
     public int Format => _slots.Format;

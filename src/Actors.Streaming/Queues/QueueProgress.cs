@@ -45,6 +45,20 @@ internal sealed record QueueProgress(Guid Agent, long Delivered, long Kept, IRea
                 Marks = [.. Marks.Where(mark => mark.Position <= end)],
             };
 
+    /// <summary>Whether <see cref="To"/> has work although nothing more was delivered: to mark the last events, or to let events
+    /// go.</summary>
+    public bool IsDue(DateTimeOffset now, TimeSpan retention) =>
+        Kept < Delivered
+        && (
+            Marks is not [.., var last]
+            || (last.Position < Delivered && now - last.At >= retention / MarksMax)
+            || Marks.Any(mark => mark.Position > Kept && now - mark.At >= retention)
+        );
+
+    /// <summary>When the retention of the delivered event at a position ends at the latest.</summary>
+    public DateTimeOffset ExpiryOf(long position, DateTimeOffset now, TimeSpan retention) =>
+        Marks.Where(mark => mark.Position > position).Select(mark => mark.At).FirstOrDefault(now + (retention / MarksMax)) + retention;
+
     /// <summary>The progress once more was delivered.</summary>
     /// <param name="delivered">All subscriptions have the events before this position.</param>
     /// <param name="bytes">The bytes of all events so far.</param>

@@ -11,9 +11,10 @@ internal static class CompactCommand
     {
         var command = new ToolCommand(
             "compact",
-            "Erase cleared and overwritten state from the files of all nodes now, while they serve. Without this command, each node does "
-                + "so within its option CompactWithin. Older backups keep that state. Exit code 3 if a node is down, else 1 if not "
-                + "all is erased. The output names the ids that stay, and the feeds that are behind.",
+            "Erase cleared and overwritten state, and delivered events past their retention, from the files of all nodes now, while they "
+                + "serve. Without this command, each node does so within its option CompactWithin. Older backups keep that data. Exit "
+                + "code 3 if a node is down, else 1 if not all state is erased. The output names the ids and events that stay, and the "
+                + "feeds that are behind.",
             $"{program.Prefix}compact",
             $"{program.Prefix}compact {program.Elsewhere}"
         )
@@ -31,12 +32,12 @@ internal static class CompactCommand
                     cancellationToken
                 )
             );
-            return AnswerOf(status, Math.Round(runner.Time.GetElapsedTime(began).TotalSeconds, 1));
+            return AnswerOf(status, Math.Round(runner.Time.GetElapsedTime(began).TotalSeconds, 1), runner.Time);
         });
         return command;
     }
 
-    private static Answer AnswerOf(CompactionStatus status, double seconds)
+    private static Answer AnswerOf(CompactionStatus status, double seconds, TimeProvider time)
     {
         var summary = status.Summary();
         var isDown = status.Nodes.Any(node => node.State == CompactionState.Down);
@@ -52,6 +53,7 @@ internal static class CompactCommand
                 Seconds = seconds,
                 summary.KeptIdCount,
                 summary.KeptIds,
+                summary.KeptData,
                 FeedsBehind = status.Feeds?.Select(feed => feed.Name) ?? [],
             },
             terminal => new Columns("node", ">before", ">after", "result").Write(terminal.Output, status.Nodes.Select(RowOf))
@@ -59,6 +61,10 @@ internal static class CompactCommand
         answer = answer.Noting(
             summary.Problem ?? $"No node's files have a state that was cleared or overwritten before this command. It took {seconds:0.0} s."
         );
+        foreach (var kept in summary.KeptData)
+            answer = answer.Noting(
+                VisibleText.InLine($"kept: {kept.Subject}{(kept.Until is { } end ? $", until {Moments.Show(end, time)}" : "")}. {kept.Reason}")
+            );
         return summary.KeptIdCount == 0
             ? answer
             : answer.Noting(
