@@ -37,6 +37,7 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
     private readonly Lazy<FailureLog> _failures;
     private readonly ConcurrentDictionary<string, QueueLog> _logs = new();
     private readonly ConcurrentDictionary<QueueId, StreamQueue> _delivered = new();
+    private readonly ConcurrentDictionary<QueueId, PullingAgent> _agents = new();
     private volatile bool _hasQueues;
 
     public StreamAdapterFactory(IServiceProvider services, string name)
@@ -145,6 +146,10 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
     public static StreamAdapterFactory Of(IServiceProvider services, object? provider) =>
         (StreamAdapterFactory)services.GetRequiredKeyedService<IQueueAdapterFactory>(provider);
 
+    /// <summary>The agent that delivers a stream on this silo; null if none does.</summary>
+    public PullingAgent? AgentOf(StreamId stream) =>
+        _agents.GetValueOrDefault(_mapper.GetQueueForStream(stream)) is { Cache.Ended.IsCancellationRequested: false } agent ? agent : null;
+
     public LogSlots SlotsOf(string name) => new(Registers, $"{Prefix}/{name}");
 
     private async Task AppendAsync(StreamId stream, ReadOnlyMemory<byte> entry) =>
@@ -184,7 +189,7 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
             Drill = _services.GetService<DrillGate>(),
             Erasure = new(IStreamErasure.EventsOf(Name), log, progress, recorder, () => Limits().Retention, _time),
         };
-        var agent = PullingAgent.TakeOver(_services, Name, cache);
+        var agent = _agents[queueId] = PullingAgent.TakeOver(_services, Name, cache);
         if (queueId == _mapper.GetAllQueues().First())
         {
             var dead = ActivatorUtilities.CreateInstance<DeadAgents>(_services, agent);

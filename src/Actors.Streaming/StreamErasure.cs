@@ -16,6 +16,11 @@ internal sealed partial class StreamErasure(StreamAdapterFactory? factory, ILogg
             select TrimAsync(factory!, queue.Number, queue.Here!, cancellationToken)
         );
 
+    public Task ReleaseAsync(object stream) =>
+        stream is QualifiedStreamId id && id.ProviderName == factory?.Name && factory.AgentOf(id.StreamId) is { } agent
+            ? agent.Departures.ReleaseAsync(id)
+            : Task.CompletedTask;
+
     /// <summary>The agent of the first queue also trims the provider's dead letters.</summary>
     private async Task<TrimmedQueue> TrimAsync(StreamAdapterFactory provider, uint number, StreamQueue queue, CancellationToken token)
     {

@@ -35,6 +35,7 @@ internal static class CommandOverview
             ("register", "Read and set write-once registers."),
             ("kv", "Read, change and watch the key-value map."),
             ("log", "Show the latest entries of a log."),
+            ("erase", "Remove all states, reminders and subscriptions of grains."),
             ("compact", "Erase deleted state from the nodes' files now.")
         ),
         new(

@@ -187,6 +187,17 @@ internal static class Reliances
             "Orleans.Streams.PubSubRendezvousGrain",
             "Orleans.Streams.PubSubGrainState Consumers"
         ),
+        new(
+            "SubscriptionEditor",
+            GuardsData: false,
+            "'actors erase' fails if there are subscriptions of streams",
+            Streaming,
+            "Orleans.Streams.PubSubGrainState Producers Consumers",
+            "Orleans.Streams.PubSubPublisherState Producer Stream",
+            "Orleans.Streams.PubSubSubscriptionState Consumer Stream SubscriptionId",
+            "Orleans.Streams.GrainBasedPubSubRuntime .ctor(IGrainFactory)",
+            "Orleans.Streams.IStreamPubSub UnregisterConsumer(GuidId,QualifiedStreamId)"
+        ),
     ];
 
     public static Reliance[] OfStreams { get; } =

@@ -31,6 +31,10 @@ internal interface IFeatureService : IGrainService
     /// <summary><see cref="IStreamErasure.TrimAsync"/> of all providers, as JSON.</summary>
     [Alias("trim-queues"), ResponseTimeout("00:06:00")]
     Task<byte[]> TrimQueuesAsync();
+
+    /// <summary><see cref="IStreamErasure.ReleaseAsync"/> at the stream's provider. The result only shows that the silo answers.</summary>
+    [Alias("release-stream")]
+    Task<bool> ReleaseStreamAsync(object stream);
 }
 
 /// <inheritdoc cref="IFeatureService"/>
@@ -72,6 +76,12 @@ internal sealed class FeatureService(GrainId id, Silo silo, ILoggerFactory logge
             var trimmed = await Task.WhenAll(services.GetServices<IStreamErasure>().Select(provider => provider.TrimAsync(late.Token)));
             return JsonSerializer.SerializeToUtf8Bytes(trimmed.SelectMany(queues => queues).ToArray(), ReflectedJson.Web);
         });
+
+    public async Task<bool> ReleaseStreamAsync(object stream)
+    {
+        await Task.WhenAll(services.GetServices<IStreamErasure>().Select(provider => provider.ReleaseAsync(stream)));
+        return true;
+    }
 
     private IFailedDeliveries FailuresOf(string provider) => services.GetRequiredKeyedService<IFailedDeliveries>(provider);
 }

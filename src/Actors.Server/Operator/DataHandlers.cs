@@ -3,7 +3,7 @@ using Actors.Server.Data;
 
 namespace Actors.Server.Operator;
 
-/// <summary>The handlers of <see cref="DataOperations"/>.</summary>
+/// <summary>The handlers of <see cref="DataOperations"/> and <see cref="ErasureOperations"/>.</summary>
 internal static class DataHandlers
 {
     /// <summary>A change goes on when its caller leaves, and the audit log must have the outcome.</summary>
@@ -37,6 +37,10 @@ internal static class DataHandlers
         );
         handlers.On(DataOperations.Rename, (step, silo) => Data(silo).RenameAsync(step.ToRename(), step.After, isDryRun: false, ToTheEnd));
         handlers.On(DataOperations.RemoveReminder, (asked, silo) => Data(silo).RemoveReminderAsync(asked.Grain, asked.Name, ToTheEnd));
+        handlers.On(ErasureOperations.ListOthers, (_, silo) => silo.Get<RunningClasses>().ListOtherDataAsync(silo.Ended));
+        handlers.On(ErasureOperations.ListSubscriptions, (page, silo) => silo.Get<StoredSubscriptions>().ListAsync(page.After, silo.Ended));
+        handlers.On(ErasureOperations.Unsubscribe, (asked, silo) => silo.Get<StoredSubscriptions>().RemoveAsync(asked, ToTheEnd));
+        handlers.On(ErasureOperations.Deactivate, (asked, silo) => silo.Get<ActiveGrains>().EndAsync(asked.Grain));
     }
 
     private static ISiloData Data(SiloCall silo) => silo.Get<ISiloData>();

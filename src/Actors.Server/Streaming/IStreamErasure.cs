@@ -11,6 +11,11 @@ internal interface IStreamErasure
 
     /// <summary>Trims the events that are delivered and past their retention, and the dead letters that have ended. Never fails.</summary>
     Task<TrimmedQueue[]> TrimAsync(CancellationToken cancellationToken);
+
+    /// <summary>Has the agent of a stream leave its stored list now, as it does when the stream has been idle for long. The agent stays if
+    /// a subscription lacks an event.</summary>
+    /// <param name="stream">Orleans' <c>QualifiedStreamId</c>. A stream of another provider is ignored.</param>
+    Task ReleaseAsync(object stream);
 }
 
 /// <summary>A queue that its agent has trimmed, and what stays there.</summary>

@@ -25,7 +25,6 @@ internal sealed partial class AgentPubSub : IStreamPubSub
     private readonly EventCache _cache;
     private readonly IStreamPubSub? _explicit;
     private readonly ImplicitSubscribers? _implicit;
-    private readonly Departures _departures;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
 
@@ -36,8 +35,8 @@ internal sealed partial class AgentPubSub : IStreamPubSub
     public AgentPubSub(PullingAgent agent, IServiceProvider services, [OwnClock] TimeProvider time, ILogger<AgentPubSub> logger)
     {
         (_agent, _cache, _time, _logger) = (agent, agent.Cache, time, logger);
-        _departures = new(agent, time);
-        Begin(() => _departures.RunAsync(_cache.Ended));
+        Departures = new(agent, time);
+        Begin(() => Departures.RunAsync(_cache.Ended));
         var type = services.GetOptionsByName<StreamPubSubOptions>(agent.Provider).PubSubType;
         _explicit = type switch
         {
@@ -54,6 +53,8 @@ internal sealed partial class AgentPubSub : IStreamPubSub
             _ = RestartingLoop.RunAsync(loop, logger.RestartsOf($"subscriptions of {agent.Provider}"), _cache.Ended, keepsScheduler: true);
     }
 
+    public Departures Departures { get; }
+
     private QueueSubscriptions Subscriptions => _cache.Subscriptions;
 
     public Task<ISet<PubSubSubscriptionState>> RegisterProducer(QualifiedStreamId streamId, GrainId streamProducer)
@@ -64,7 +65,7 @@ internal sealed partial class AgentPubSub : IStreamPubSub
 
     /// <summary>Until the agent has ended, its silo takes no other queue, and does not stop.</summary>
     public async Task UnregisterProducer(QualifiedStreamId streamId, GrainId streamProducer) =>
-        await _departures.LeaveAsync(streamId).WaitAsync(Patience, _time).ConfigureAwait(Quietly);
+        await Departures.LeaveAsync(streamId).WaitAsync(Patience, _time).ConfigureAwait(Quietly);
 
     /// <summary>The agent has found no route to a client. It stops delivering to it, whether this succeeds or not.</summary>
     public async Task UnregisterConsumer(GuidId subscriptionId, QualifiedStreamId streamId)
@@ -133,7 +134,7 @@ internal sealed partial class AgentPubSub : IStreamPubSub
         await ((Task)call).WaitAsync(Patience, _time).ConfigureAwait(Quietly);
         gate.Release();
         await ((Task)call).ConfigureAwait(Quietly);
-        _departures.OnListed(stream);
+        Departures.OnListed(stream);
         // Streams whose names differ only in the place of a slash share their list.
         return
         [

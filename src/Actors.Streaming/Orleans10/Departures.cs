@@ -14,6 +14,7 @@ internal sealed class Departures(PullingAgent agent, TimeProvider time)
         ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding;
 
     private readonly HashSet<QualifiedStreamId> _listed = [];
+    private readonly TaskScheduler _turns = TaskScheduler.Current;
 
     /// <summary>The list of a stream may have the agent from now on.</summary>
     public void OnListed(QualifiedStreamId stream) => _listed.Add(stream);
@@ -31,6 +32,11 @@ internal sealed class Departures(PullingAgent agent, TimeProvider time)
         }
     }
 
+    /// <summary>Has the agent forget a stream and leave its list, unless a subscription lacks an event. The stream's next event makes the
+    /// agent look for its subscriptions again. Call it from any thread.</summary>
+    public Task ReleaseAsync(QualifiedStreamId stream) =>
+        Task.Factory.StartNew(() => TryForget(stream) ? LeaveAsync(stream) : Task.CompletedTask, default, default, _turns).Unwrap();
+
     /// <summary>Leaves the streams that the agent has forgotten, now and then, and at the end of its run.</summary>
     public async Task RunAsync(CancellationToken ended)
     {
@@ -41,6 +47,19 @@ internal sealed class Departures(PullingAgent agent, TimeProvider time)
                 // Checked again in this turn: an agent that leaves a stream that it knows would miss new subscriptions.
                 await Task.WhenAll(some.Where(IsForgotten).Select(LeaveAsync)).ConfigureAwait(true);
         }
+    }
+
+    private bool TryForget(QualifiedStreamId stream)
+    {
+        if (agent.Cache.Subscriptions.FindIdle(stream) is not { } idle)
+            return false;
+        // Orleans forgets a stream when a removal leaves it without subscriptions, also if it had none.
+        foreach (var subscription in idle.DefaultIfEmpty())
+            agent.RemoveSubscriber(stream, GuidId.GetGuidId(subscription));
+        if (agent.Knows(stream))
+            return false;
+        agent.Cache.Subscriptions.OnForgotten(stream);
+        return true;
     }
 
     private bool IsForgotten(QualifiedStreamId stream) => !agent.Knows(stream);

@@ -44,6 +44,9 @@ internal sealed class PullingAgent
     /// <summary>That of its present run.</summary>
     public EventCache Cache { get; private set; }
 
+    /// <inheritdoc cref="Cache"/>
+    public Departures Departures => ((AgentPubSub)PubSubField.GetValue(_agent)!).Departures;
+
     /// <summary>Orleans' own.</summary>
     public IStreamPubSub PubSub { get; }
 

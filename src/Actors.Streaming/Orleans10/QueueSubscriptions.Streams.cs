@@ -76,6 +76,18 @@ internal sealed partial class QueueSubscriptions
                     End(hold);
     }
 
+    /// <summary>The subscriptions of a stream, if each has its cursor and all events; otherwise null.</summary>
+    public List<Guid>? FindIdle(StreamId stream)
+    {
+        lock (cache.Lock)
+        {
+            List<IPlace> places = [.. cache.Find(stream)?.Places ?? []];
+            return places.TrueForAll(static place => place is EventCursor { Undelivered: long.MaxValue })
+                ? places.ConvertAll(static place => place.Lag.Subscription)
+                : null;
+        }
+    }
+
     /// <summary>The agent no longer knows a stream.</summary>
     public void OnForgotten(StreamId stream)
     {

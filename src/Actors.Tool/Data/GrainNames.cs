@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.CommandLine.Parsing;
 using Actors.Operations;
 
 namespace Actors.Tool;
@@ -15,13 +16,16 @@ internal static class GrainNames
         new("GRAIN")
         {
             Description = $"The id of the grain: TYPE/KEY. {Rules}",
-            CustomParser = result =>
-            {
-                var text = result.Tokens[0].Value;
-                if (text.IndexOf('/') <= 0)
-                    result.AddError($"'{text}' is not a grain id: write TYPE/KEY, as in cart/ada. 'actors state list' shows ids.");
-                return text;
-            },
+            CustomParser = result => IdsOf(result)[0],
+        };
+
+    /// <summary>The argument that names any number of grains.</summary>
+    public static Argument<string[]> SomeGrains() =>
+        new("GRAIN")
+        {
+            Description = $"The ids of the grains: TYPE/KEY. {Rules}",
+            Arity = ArgumentArity.ZeroOrMore,
+            CustomParser = IdsOf,
         };
 
     /// <summary>The argument that selects grains. Read it with <see cref="PrefixOf"/>.</summary>
@@ -49,6 +53,14 @@ internal static class GrainNames
     /// <summary>The id that Orleans gives a grain whose key is this decimal number; null if the key is none, or reads the same.</summary>
     public static string? AsNumber(string grain) =>
         grain.Split('/', 2) is [var type, var key] && GrainKeys.OfNumber(key) is { } other && other != key ? $"{type}/{other}" : null;
+
+    private static string[] IdsOf(ArgumentResult result)
+    {
+        string[] ids = [.. result.Tokens.Select(token => token.Value)];
+        foreach (var text in ids.Where(text => text.IndexOf('/') <= 0))
+            result.AddError($"'{text}' is not a grain id: write TYPE/KEY, as in cart/ada. 'actors state list' shows ids.");
+        return ids;
+    }
 
     private static IEnumerable<string> KeysLike(string key) =>
         [key, GrainKeys.OfGuid(key) ?? GrainKeys.OfNumber(key) ?? GrainKeys.OfHexadecimal(key) ?? PaddedNames.Trim(key)];

@@ -79,7 +79,7 @@ internal static class ReminderCommands
         });
     }
 
-    private static PageSource<ReminderStatus> Of(ILiveData data, string prefix) =>
+    public static PageSource<ReminderStatus> Of(ILiveData data, string prefix) =>
         async (after, limit, token) =>
         {
             var page = await data.ListRemindersAsync(prefix, after, limit, token);

@@ -70,7 +70,8 @@ internal static class StateChangeCommands
     {
         var command = new ToolCommand(
             "clear",
-            $"Clear a state, as ClearStateAsync does. {Active} Exit code 1 if there is none, or it was written meanwhile.",
+            $"Clear a state, as ClearStateAsync does. {Active} Exit code 1 if there is none, or it was written meanwhile. 'actors erase' "
+                + "also removes the grain's reminders and subscriptions.",
             "state clear cart/ada",
             "state clear cart/ada --if-etag 3-9f0c51d27b6e4a18"
         )

@@ -131,6 +131,27 @@ public sealed class RealDataTests(RealDataTests.Application application) : DataT
     }
 
     [Fact]
+    public async Task An_erasure_shows_its_plan_asks_and_spares_the_grain_whose_id_only_looks_like_the_key()
+    {
+        var (meant, other) = (Connect().GetGrain<ICartGrain>(900), application.Grains.GetGrain<ICartGrain>(0x900));
+        await Task.WhenAll(meant.AddAsync("tea"), meant.RemindAsync("expire"), other.AddAsync("milk"));
+        await ExpectAsync(2, "erase", "Name a grain");
+        await ExpectAsync(2, "erase 900", "not a grain id");
+        await ExpectAsync(1, "erase CartGrain/2304 --dry-run", "Do you mean cart/900?");
+        (Tool.IsTerminal, Tool.Input) = (true, "n\n"u8.ToArray());
+        await ExpectAsync(1, "erase --key 900", "declined");
+        Assert.Matches("cart/384 +state +items +Default\ncart/384 +reminder +expire", Tool.Output);
+        Assert.Equal("tea", await meant.ListAsync());
+
+        Tool.Input = "y\n"u8.ToArray();
+        await ExpectAsync(0, "erase --key 900", "Run 'actors compact'");
+
+        Assert.Equal(("", "milk"), (await meant.ListAsync(), await other.ListAsync()));
+        var (code, json) = await Tool.RunJsonAsync("erase", "cart/384", "--yes");
+        Assert.Equal((1, "missing", 0), (code, json.GetProperty("error").GetString(), json.GetProperty("items").GetArrayLength()));
+    }
+
+    [Fact]
     public async Task Reminders_and_registers_are_listed()
     {
         var grains = Connect();

@@ -17,6 +17,9 @@ internal sealed partial class ActiveGrains(
     /// <summary>A silo may have died. On one of 0.5, the grain may be busy, or be the caller itself.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
+    private static readonly TimeSpan EndPause = TimeSpan.FromMilliseconds(50),
+        EndMax = TimeSpan.FromSeconds(10);
+
     /// <summary>Afterwards no activation that has read the earlier state begins a call. It activates no grain, and does not throw: a
     /// silo that does not answer is logged.</summary>
     /// <returns>Whether the grain was active, or may have been.</returns>
@@ -34,7 +37,20 @@ internal sealed partial class ActiveGrains(
         }
     }
 
-    /// <summary>Does the same for many grains, with one message to a silo for those of one type.</summary>
+    /// <summary>Also waits for the end of the activations, which may write in <c>OnDeactivateAsync</c>. It stops waiting for a grain that
+    /// is busy, or is activated again and again.</summary>
+    /// <inheritdoc cref="DeactivateAsync(GrainId)" path="/returns"/>
+    public async Task<bool> EndAsync(string grain)
+    {
+        var began = time.GetTimestamp();
+        if (!GrainId.TryParse(grain, out var id) || !await DeactivateAsync(id))
+            return false;
+        do await Task.Delay(EndPause, time);
+        while (time.GetElapsedTime(began) < EndMax && await DeactivateAsync(id));
+        return true;
+    }
+
+    /// <summary>Deactivates many grains, with one message to a silo for those of one type.</summary>
     /// <returns>The ids of the grains that were active, or may have been.</returns>
     public async Task<HashSet<string>> DeactivateAsync(IEnumerable<GrainId> ids)
     {

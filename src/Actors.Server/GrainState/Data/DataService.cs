@@ -52,6 +52,14 @@ internal interface IDataService : IGrainService
     /// <returns>Whether the reminder existed.</returns>
     [Alias("move-reminder")]
     Task<bool> MoveReminderAsync(string grain, string name, string target, DateTimeOffset next, TimeSpan period, bool overwrites);
+
+    /// <summary><see cref="SubscriptionEditor.ReadSubscribersAsync"/> of some streams.</summary>
+    [Alias("read-subscribers")]
+    Task<string[][]> ReadSubscribersAsync(string[] streams, string storage);
+
+    /// <inheritdoc cref="SubscriptionEditor.RemoveAsync"/>
+    [Alias("unsubscribe")]
+    Task<bool> UnsubscribeAsync(string stream, string storage, string? grain);
 }
 
 /// <inheritdoc cref="IDataService"/>
@@ -67,6 +75,8 @@ internal sealed class DataService(GrainId id, Silo silo, ILoggerFactory loggers,
     private readonly LocalActivations _activations = new(services);
 
     private ReminderStore Reminders => services.GetRequiredService<WriteOnceReminderTable>().Store;
+
+    private SubscriptionEditor Subscriptions => services.GetRequiredService<SubscriptionEditor>();
 
     private TimeProvider Time => services.OwnClock();
 
@@ -97,6 +107,12 @@ internal sealed class DataService(GrainId id, Silo silo, ILoggerFactory loggers,
     /// <summary>On another thread: a large table would delay the other calls.</summary>
     public Task<Dictionary<string, int>> CountClasslessRemindersAsync(HashSet<string> classes) =>
         Task.Run(() => ReminderList.CountClasslessAsync(Reminders, classes, CancellationToken.None));
+
+    public Task<string[][]> ReadSubscribersAsync(string[] streams, string storage) =>
+        Task.Run(() => Task.WhenAll(streams.Select(stream => Subscriptions.ReadSubscribersAsync(stream, storage))));
+
+    public Task<bool> UnsubscribeAsync(string stream, string storage, string? grain) =>
+        Task.Run(() => Subscriptions.RemoveAsync(stream, storage, grain));
 
     /// <summary>Orleans' registry also starts and stops the timers, which a change of the table would leave for minutes.</summary>
     public async Task<bool> MoveReminderAsync(

@@ -1,10 +1,12 @@
 using System.Text.Json;
 using Actors.Operations;
+using Actors.Protocol.Declarations;
 using Actors.Server.Calls;
 using Actors.Server.Declarations;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 using Orleans.Metadata;
+using Orleans.Providers;
 
 namespace Actors.Server.Data;
 
@@ -44,6 +46,27 @@ internal sealed class RunningClasses(
         }
         return [.. found.Values];
     }
+
+    /// <inheritdoc cref="ErasureOperations.ListOthers"/>
+    public async Task<string[]> ListOtherDataAsync(CancellationToken cancellationToken) =>
+        [
+            .. (await silos.AllAsync(Patience, cancellationToken))
+                .SelectMany(silo => silo.Declaration?.Features ?? [])
+                .Select(OtherDataOf)
+                .OfType<string>()
+                .Distinct(),
+        ];
+
+    private static string? OtherDataOf(Feature feature) =>
+        feature switch
+        {
+            { Kind: FeatureKinds.Reminders } when !feature.IsOurs() => "The reminders are in another provider. Remove them there.",
+            { Kind: FeatureKinds.Storage, Name: ProviderConstants.DEFAULT_PUBSUB_PROVIDER_NAME } when !feature.IsOurs() =>
+                $"The subscriptions in '{feature.Name}' are in another provider. Unsubscribe in the grain.",
+            { Kind: FeatureKinds.Journals } => "The journal of a durable grain stays. Delete its state in the grain.",
+            { Kind: FeatureKinds.DurableJobs } => "Durable jobs stay. Cancel them in the application.",
+            _ => null,
+        };
 
     private static GrainKeyKind KeyOf(Type grain) =>
         grain.IsAssignableTo(typeof(IGrainWithIntegerKey)) || grain.IsAssignableTo(typeof(IGrainWithIntegerCompoundKey))

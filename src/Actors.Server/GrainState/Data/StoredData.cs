@@ -37,6 +37,8 @@ internal sealed class StoredData(
         services.AddSingleton<RunningClasses>();
         services.AddSingleton<ReminderList>();
         services.AddSingleton<StoredReminders>();
+        services.AddSingleton<SubscriptionEditor>();
+        services.AddSingleton<StoredSubscriptions>();
         services.AddSingleton<TypeRenamer>();
         services.AddSingleton<ClasslessStates>();
         services.AddSingleton<MissingClasses>();
