@@ -10,6 +10,9 @@ internal sealed class SubscriptionLists(int bytesMax)
 {
     public const string StateName = "PubSubRendezvousGrain";
 
+    /// <summary>The type of the grain that keeps the list of a stream.</summary>
+    public const string ListType = "pubsubrendezvous";
+
     /// <summary>An agent takes about as much as a subscription. There are two while a queue moves.</summary>
     private const int AgentBytes = 16 * 1024;
 

@@ -1,3 +1,4 @@
+using Actors.GrainState.Storage;
 using Actors.Protocol.Declarations;
 using Actors.Server.Declarations;
 using Actors.Server.Hosting;
@@ -20,7 +21,12 @@ internal sealed record CountedSilos(Roster Roster, IReadOnlyList<RunningSilo> Ru
     public List<string> TypesOf(GrainId grain) => [.. GrainTypes.ClassesOf(grain.ToString()).Where(Types.Contains)];
 
     private HashSet<string> Types =>
-        field ??= [.. Roster.Types(), .. Running.SelectMany(silo => silo.Manifest?.Grains.Keys ?? []).Select(type => $"{type}")];
+        field ??= [
+            .. Roster.Types(),
+            .. Running.SelectMany(silo => silo.Manifest?.Grains.Keys ?? []).Select(type => $"{type}"),
+            // Silos declare only the application's classes. A silo with streams has had this one too.
+            .. ServiceScope.ProvidersIn(Roster.ServiceIds.Keys).Select(_ => SubscriptionLists.ListType),
+        ];
 }
 
 /// <summary>Finds out on a node which silos count, and keeps the roster in step with them.</summary>

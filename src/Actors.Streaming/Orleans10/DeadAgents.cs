@@ -43,7 +43,7 @@ internal sealed partial class DeadAgents(
 
     private async Task PassAsync<TList>(CancellationToken ended)
     {
-        var query = new StateQuery { Prefix = $"pubsubrendezvous/{agent.Provider}/", State = SubscriptionLists.StateName };
+        var query = new StateQuery { Prefix = $"{SubscriptionLists.ListType}/{agent.Provider}/", State = SubscriptionLists.StateName };
         await foreach (var lists in states.ListAsync<TList>(query, ended).Chunk(AtOnce).ConfigureAwait(false))
         {
             // After the lists, so the table has each silo that they name and that still runs.

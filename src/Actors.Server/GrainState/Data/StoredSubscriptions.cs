@@ -10,7 +10,7 @@ namespace Actors.Server.Data;
 /// <see cref="SubscriptionEditor"/>.</summary>
 internal sealed class StoredSubscriptions(StateListing states, DataServices others, FeatureSilos silos)
 {
-    private const string Prefix = SubscriptionEditor.ListType + "/";
+    private const string Prefix = SubscriptionLists.ListType + "/";
     private const int PageMax = 256;
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);

@@ -12,9 +12,6 @@ namespace Actors.Server.Data;
 /// this package does not bring Orleans' streams. A stream is named as <c>provider/namespace/key</c>.</summary>
 internal sealed class SubscriptionEditor(IServiceProvider services, StateClasses classes, FeatureSilos silos, IGrainFactory grains)
 {
-    /// <summary>The type of the grain that keeps the list of a stream.</summary>
-    public const string ListType = "pubsubrendezvous";
-
     private MethodInfo ReadList =>
         field ??= typeof(SubscriptionEditor)
             .GetMethod(nameof(ReadAsAsync), BindingFlags.Static | BindingFlags.NonPublic)!
@@ -48,7 +45,7 @@ internal sealed class SubscriptionEditor(IServiceProvider services, StateClasses
         where T : new()
     {
         var list = new GrainState<T>(new());
-        await storage.ReadStateAsync(SubscriptionLists.StateName, GrainId.Create(ListType, stream), list);
+        await storage.ReadStateAsync(SubscriptionLists.StateName, GrainId.Create(SubscriptionLists.ListType, stream), list);
         return list.RecordExists ? list.State : null;
     }
 
@@ -68,5 +65,5 @@ internal sealed class SubscriptionEditor(IServiceProvider services, StateClasses
     }
 
     private Type TypeOf(string name) =>
-        classes.ClassOf(GrainType.Create(ListType))!.Assembly.GetType($"Orleans.Streams.{name}", throwOnError: true)!;
+        classes.ClassOf(GrainType.Create(SubscriptionLists.ListType))!.Assembly.GetType($"Orleans.Streams.{name}", throwOnError: true)!;
 }
