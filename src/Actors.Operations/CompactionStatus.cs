@@ -26,16 +26,15 @@ internal sealed record CompactionStatus(IReadOnlyList<NodeCompaction> Nodes, lon
     /// <summary>How far it is, for people.</summary>
     public string Progress() =>
         TrimsQueues ? "Trimming the delivered events of streams."
-        : Swept is { } swept
-            ? $"Sweeping old versions: {swept:N0} {(swept == 1 ? "state" : "states")} checked."
-            : string.Join(
-                "; ",
-                Nodes.Select(node =>
-                    node.State == CompactionState.Running
-                        ? $"{node.Name} {node.Detail ?? "begins"}"
-                        : $"{node.Name}: {node.State.ToString().ToLowerInvariant()}"
-                )
-            );
+        : Swept is { } swept ? $"Sweeping old versions: {swept:N0} {(swept == 1 ? "state" : "states")} checked."
+        : string.Join(
+            "; ",
+            Nodes.Select(node =>
+                node.State == CompactionState.Running
+                    ? $"{node.Name} {node.Detail ?? "begins"}"
+                    : $"{node.Name}: {node.State.ToString().ToLowerInvariant()}"
+            )
+        );
 
     /// <summary>The result, once it is over.</summary>
     public CompactionSummary Summary()

@@ -36,9 +36,15 @@ internal sealed partial class StreamErasure(StreamAdapterFactory? factory, ILogg
         }
         catch (Exception exception)
         {
-            var cause = ended.IsCancellationRequested ? "The queue has moved to another silo, or its trim took too long." : exception.Message;
+            var cause = ended.IsCancellationRequested
+                ? "The queue has moved to another silo, or its trim took too long."
+                : exception.Message;
             LogNotTrimmed(provider.Name, number, cause);
-            KeptData kept = new() { Subject = IStreamErasure.EventsOf(provider.Name), Reason = $"A trim has failed. {cause} Compact again." };
+            KeptData kept = new()
+            {
+                Subject = IStreamErasure.EventsOf(provider.Name),
+                Reason = $"A trim has failed. {cause} Compact again.",
+            };
             return new(provider.Name, number, [kept]);
         }
     }
@@ -49,7 +55,8 @@ internal sealed partial class StreamErasure(StreamAdapterFactory? factory, ILogg
             : new()
             {
                 Subject = $"dead letters of stream provider '{provider.Name}'",
-                Reason = "Removed ones stay while any is left. Resend or remove all that 'actors stream failures' lists. Then compact again.",
+                Reason =
+                    "Removed ones stay while any is left. Resend or remove all that 'actors stream failures' lists. Then compact again.",
             };
 
     [LoggerMessage(

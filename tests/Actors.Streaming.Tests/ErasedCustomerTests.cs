@@ -81,13 +81,15 @@ public sealed class ErasedCustomerTests : IAsyncDisposable
 
     private async Task StartAsync()
     {
-        await _nodes.StartAsync((silo, node) =>
-        {
-            Only([], silo.UseWriteOnce(o => _nodes.Fill(o, node)));
-            silo.Services.AddSingleton<RegisterStoreFactory>(name =>
-                RocksDbRegisterStore.Open(NodeDirectory.RegistersOf(_nodes.DataOf(name)), name, new() { Compress = false })
-            );
-        });
+        await _nodes.StartAsync(
+            (silo, node) =>
+            {
+                Only([], silo.UseWriteOnce(o => _nodes.Fill(o, node)));
+                silo.Services.AddSingleton<RegisterStoreFactory>(name =>
+                    RocksDbRegisterStore.Open(NodeDirectory.RegistersOf(_nodes.DataOf(name)), name, new() { Compress = false })
+                );
+            }
+        );
         await _nodes.StartGuestAsync("shop", silo =>
             Only([typeof(BuyerGrain), typeof(VisitorGrain)], silo)
                 .UseWriteOnceReminders()

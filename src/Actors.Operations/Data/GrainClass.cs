@@ -15,7 +15,10 @@ internal sealed record GrainClass(string Type, GrainKeyKind Key, IReadOnlyList<C
             .MaxBy(each => each.Type.Length);
 
     /// <summary>Its states in the registers.</summary>
-    public IEnumerable<(string State, string Storage)> OwnStates() => from each in States where each.IsOurs select (each.State, each.Storage);
+    public IEnumerable<(string State, string Storage)> OwnStates() =>
+        from each in States
+        where each.IsOurs
+        select (each.State, each.Storage);
 }
 
 /// <summary>A state that a grain class declares.</summary>

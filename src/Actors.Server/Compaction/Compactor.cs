@@ -110,7 +110,10 @@ internal sealed partial class Compactor(
     {
         // The files are compacted on time even if the queues take long.
         if (queues is not null)
-            await queues.RunInBackgroundAsync(stopping).WaitAsync(Within / 16, time, stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await queues
+                .RunInBackgroundAsync(stopping)
+                .WaitAsync(Within / 16, time, stopping)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         stopping.ThrowIfCancellationRequested();
         // The store ends a compaction when it closes.
         return await PassAsync(Within / 8).WaitAsync(stopping);

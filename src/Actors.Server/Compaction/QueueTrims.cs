@@ -37,7 +37,8 @@ internal sealed class QueueTrims(IServiceProvider services, [OwnClock] TimeProvi
             select new KeptData
             {
                 Subject = IStreamErasure.EventsOf(provider),
-                Reason = "Only a running silo of this release trims the queues that it delivers. Start or upgrade the silos with the "
+                Reason =
+                    "Only a running silo of this release trims the queues that it delivers. Start or upgrade the silos with the "
                     + "provider. Then compact again.",
             };
         return

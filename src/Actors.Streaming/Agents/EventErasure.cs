@@ -61,7 +61,7 @@ internal sealed class EventErasure(
     private KeptData WhyKept(QueueProgress recorded, long behind)
     {
         if (recorded.Delivered < behind)
-            return Kept("A subscriber lacks an event, and all later events of its queue stay with it. Fix the subscriber that 'actors status' names.");
+            return Kept("A subscriber lacks an event, so all later events of its queue stay too. Fix the problem stream-delayed.");
         // The retention has no end while a silo's settings are unknown.
         return recorded.Kept < behind && retention() is var limit && limit < TimeSpan.MaxValue
             ? Kept("Wait for the end of their Retention.", recorded.ExpiryOf(behind - 1, time.GetUtcNow(), limit))

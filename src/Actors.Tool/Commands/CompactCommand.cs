@@ -63,7 +63,9 @@ internal static class CompactCommand
         );
         foreach (var kept in summary.KeptData)
             answer = answer.Noting(
-                VisibleText.InLine($"kept: {kept.Subject}{(kept.Until is { } end ? $", until {Moments.Show(end, time)}" : "")}. {kept.Reason}")
+                VisibleText.InLine(
+                    $"kept: {kept.Subject}{(kept.Until is { } end ? $", until {Moments.Show(end, time)}" : "")}. {kept.Reason}"
+                )
             );
         return summary.KeptIdCount == 0
             ? answer

@@ -13,11 +13,7 @@ internal static class GrainNames
 
     /// <summary>The argument that names one grain.</summary>
     public static Argument<string> Grain() =>
-        new("GRAIN")
-        {
-            Description = $"The id of the grain: TYPE/KEY. {Rules}",
-            CustomParser = result => IdsOf(result)[0],
-        };
+        new("GRAIN") { Description = $"The id of the grain: TYPE/KEY. {Rules}", CustomParser = result => IdsOf(result)[0] };
 
     /// <summary>The argument that names any number of grains.</summary>
     public static Argument<string[]> SomeGrains() =>

@@ -38,7 +38,10 @@ internal static class EraseCommand
             var (typedIds, typedKeys) = ((parsed.GetValue(ids) ?? []).ToHashSet(), (parsed.GetValue(keys) ?? []).ToHashSet());
             if (typedIds.Count + typedKeys.Count == 0 || typedKeys.Any(string.IsNullOrWhiteSpace))
                 throw new UsageException("Name a grain or a key that is not empty, as in: erase cart/ada, or erase --key ada.");
-            var (grains, isShown) = (new ErasedGrains(typedIds, typedKeys, await data.ListClassesAsync(cancellationToken)), !runner.AsJson(parsed));
+            var (grains, isShown) = (
+                new ErasedGrains(typedIds, typedKeys, await data.ListClassesAsync(cancellationToken)),
+                !runner.AsJson(parsed)
+            );
             using var cluster = program.Open(parsed);
             ErasurePlan plan = null!;
             await ProgressLine.ShowAsync(runner.Terminal.ErrorConsole, isShown, "Searching.", async tell =>
@@ -61,7 +64,11 @@ internal static class EraseCommand
     }
 
     /// <summary>The ids and keys without any trace, each with the id that may be meant.</summary>
-    private static async Task<List<(string Typed, string? Meant)>> FindMissingAsync(ErasedGrains grains, ErasurePlan plan, StateSearch search)
+    private static async Task<List<(string Typed, string? Meant)>> FindMissingAsync(
+        ErasedGrains grains,
+        ErasurePlan plan,
+        StateSearch search
+    )
     {
         var (found, missing) = (plan.Grains.ToList(), new List<(string, string?)>());
         foreach (var id in grains.Ids.Except(found))
@@ -78,7 +85,9 @@ internal static class EraseCommand
         );
         foreach (var (typed, meant) in missing)
             terminal.Error.WriteLine(
-                VisibleText.InLine($"missing: Nothing is found for '{typed}'.{(meant is null ? "" : $" Do you mean {meant}? {GrainNames.Rules}")}")
+                VisibleText.InLine(
+                    $"missing: Nothing is found for '{typed}'.{(meant is null ? "" : $" Do you mean {meant}? {GrainNames.Rules}")}"
+                )
             );
         foreach (var line in LinesOf(plan.Left, plan.Stays))
             terminal.Error.WriteLine(line);

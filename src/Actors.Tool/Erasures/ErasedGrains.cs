@@ -68,13 +68,7 @@ internal sealed class ErasedGrains(IReadOnlySet<string> ids, IReadOnlySet<string
         ];
 
     private static IEnumerable<string> FormsOf(string key) =>
-        new[]
-        {
-            key,
-            GrainKeys.OfNumber(key),
-            GrainKeys.OfGuid(key),
-            Guid.TryParse(key, out var guid) ? $"{guid}" : null,
-        }
+        new[] { key, GrainKeys.OfNumber(key), GrainKeys.OfGuid(key), Guid.TryParse(key, out var guid) ? $"{guid}" : null }
             .OfType<string>()
             .Distinct();
 

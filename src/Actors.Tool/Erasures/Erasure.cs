@@ -31,7 +31,9 @@ internal sealed class Erasure(ILiveData data, IClusterAccess cluster, Action<str
             // A refused state is found again, and is named already.
             plan.States.ExceptWith(_refused);
             if (round == RoundsMax)
-                Left.UnionWith(plan.Grains.Select(grain => $"{grain} stores data again. Stop its callers and the producers of its streams."));
+                Left.UnionWith(
+                    plan.Grains.Select(grain => $"{grain} stores data again. Stop its callers and the producers of its streams.")
+                );
             if (round == RoundsMax || plan.Items.Count == 0)
                 break;
         }

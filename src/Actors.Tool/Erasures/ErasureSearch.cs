@@ -44,7 +44,10 @@ internal sealed class ErasureSearch(
     /// <summary>Each list reads all reminders of its classes, so the ids of one type share a list.</summary>
     private async Task FindRemindersAsync()
     {
-        var (read, types) = (0L, grains.Ids.GroupBy(id => id[..(id.IndexOf('/') + 1)], (type, ids) => ids.Count() == 1 ? ids.First() : type));
+        var (read, types) = (
+            0L,
+            grains.Ids.GroupBy(id => id[..(id.IndexOf('/') + 1)], (type, ids) => ids.Count() == 1 ? ids.First() : type)
+        );
         try
         {
             foreach (var prefix in grains.Keys.Count > 0 ? [""] : types)
@@ -95,7 +98,9 @@ internal sealed class ErasureSearch(
         {
             var (known, type) = (grains.ClassOf(grain), GrainNames.TypeOf(grain));
             foreach (var state in known?.States.Where(state => !state.IsOurs) ?? [])
-                _plan.Stays.Add($"The state '{state.State}' of the type {known!.Type} is in '{state.Storage}' of another provider. Clear it there.");
+                _plan.Stays.Add(
+                    $"The state '{state.State}' of the type {known!.Type} is in '{state.Storage}' of another provider. Clear it there."
+                );
             if (!names.TryGetValue(type, out var stored))
                 names[type] = stored = await search.FindNamesAsync(type);
             foreach (var (state, storage) in stored.Union(known?.OwnStates() ?? []))

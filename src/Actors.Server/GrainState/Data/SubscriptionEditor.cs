@@ -28,7 +28,9 @@ internal sealed class SubscriptionEditor(IServiceProvider services, StateClasses
     {
         // Through the list's grain, which also tells the agent.
         var pubSub = Activator.CreateInstance(TypeOf("GrainBasedPubSubRuntime"), grains);
-        var unregister = TypeOf("IStreamPubSub").GetMethods().Single(each => each.Name == "UnregisterConsumer" && each.GetParameters().Length == 2);
+        var unregister = TypeOf("IStreamPubSub")
+            .GetMethods()
+            .Single(each => each.Name == "UnregisterConsumer" && each.GetParameters().Length == 2);
         foreach (var each in ItemsOf(await ReadAsync(stream, storage), "Consumers").Where(each => $"{FieldOf(each, "Consumer")}" == grain))
             await (Task)unregister.Invoke(pubSub, [FieldOf(each, "SubscriptionId"), FieldOf(each, "Stream")])!;
         if (await ReadAsync(stream, storage) is var list && ItemsOf(list, "Consumers") is [])
