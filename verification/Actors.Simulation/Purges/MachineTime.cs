@@ -18,22 +18,30 @@ internal sealed class MachineTime(Func<TimeSpan> now, Action<TimeSpan, Action> a
 
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
-        var timer = new Once();
-        after(dueTime / rate, () =>
-        {
-            if (!timer.IsDisposed)
-                callback(state);
-        });
+        var timer = new Once((delay, fire) => after(delay / rate, fire), () => callback(state));
+        timer.Change(dueTime, period);
         return timer;
     }
 
-    private sealed class Once : ITimer
+    private sealed class Once(Action<TimeSpan, Action> plan, Action callback) : ITimer
     {
-        public bool IsDisposed { get; private set; }
+        // Only the event of the last change fires.
+        private int _changes;
+        private bool _isDisposed;
 
-        public bool Change(TimeSpan dueTime, TimeSpan period) => throw new NotSupportedException();
+        public bool Change(TimeSpan dueTime, TimeSpan period)
+        {
+            var change = ++_changes;
+            if (dueTime != Timeout.InfiniteTimeSpan)
+                plan(dueTime, () =>
+                {
+                    if (!_isDisposed && change == _changes)
+                        callback();
+                });
+            return !_isDisposed;
+        }
 
-        public void Dispose() => IsDisposed = true;
+        public void Dispose() => _isDisposed = true;
 
         public ValueTask DisposeAsync()
         {
