@@ -141,8 +141,8 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
 
         async Task<byte[]> ReadAtAsync(IClientEndpointGrain node) =>
             // Nodes without a cluster transport stay in epoch 0, and in the first format.
-            _proposers.Format < FormatRange.Second
-            && await node.HandshakeAsync().ConfigureAwait(false) is { Epoch: > 0, Format: < FormatRange.Second and var format }
+            _proposers.Format < FormatRange.V10
+            && await node.HandshakeAsync().ConfigureAwait(false) is { Epoch: > 0, Format: < FormatRange.V10 and var format }
                 ? throw RangeRequest.TooEarly(format)
                 : await node.ReadRangeAsync(asked).ConfigureAwait(false);
     }
@@ -176,14 +176,14 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
 
     bool ILogRegisters.AllowsPurges => true;
 
-    bool ILogRegisters.ReadsLast => _proposers.Format >= FormatRange.Second;
+    bool ILogRegisters.ReadsLast => _proposers.Format >= FormatRange.V10;
 
     async Task<Outcome> ILogRegisters.ReadLastAsync(SlotKey log, CancellationToken cancellationToken)
     {
         try
         {
             var proposer = await _proposers.GetAsync(log.Key, cancellationToken).ConfigureAwait(false);
-            return proposer is { Format: >= FormatRange.Second }
+            return proposer is { Format: >= FormatRange.V10 }
                 ? await proposer.ReadLastAsync(log, _timeout, cancellationToken).ConfigureAwait(false)
                 : Outcome.NoLastSlot;
         }

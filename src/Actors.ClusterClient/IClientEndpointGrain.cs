@@ -23,13 +23,13 @@ internal interface IClientEndpointGrain : IGrainWithIntegerKey
     [Alias("process")]
     Task<BatchAnswer> ProcessAsync(string fingerprint, string to, [Immutable] byte[] batch);
 
-    /// <summary>Waits for decisions at this node. From <see cref="FormatRange.Second"/> on: earlier nodes lack the method.</summary>
+    /// <summary>Waits for decisions at this node. From <see cref="FormatRange.V10"/> on: earlier nodes lack the method.</summary>
     /// <param name="fingerprint">See <see cref="Handshake.Fingerprint"/>.</param>
     /// <param name="request">What the client waits for.</param>
     [Alias("relay"), ResponseTimeout("00:00:30")]
     Task<RelayAnswer> RelayAsync(string fingerprint, RelayRequest request);
 
-    /// <summary>Reads one page of a list from a quorum. Only from <see cref="FormatRange.Second"/> on.</summary>
+    /// <summary>Reads one page of a list from a quorum. Only from <see cref="FormatRange.V10"/> on.</summary>
     /// <param name="request">In the form of <see cref="Protocol.Node.Listing.RangeCodec"/>.</param>
     [Alias("range")]
     Task<byte[]> ReadRangeAsync([Immutable] byte[] request);
@@ -70,7 +70,7 @@ internal sealed record Handshake(
     [property: Id(2)] IReadOnlyList<string> Nodes,
     [property: Id(3)] int Acceptors,
     [property: Id(4)] long Epoch = 0,
-    [property: Id(5)] int Format = FormatRange.First,
+    [property: Id(5)] int Format = FormatRange.V3,
     [property: Id(6)] int? Remaining = null,
     [property: Id(7)] string? Direct = null,
     [property: Id(8), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyDictionary<string, string>? Zones = null,

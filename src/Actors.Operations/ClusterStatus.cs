@@ -213,7 +213,7 @@ public sealed record ClusterStatus
     internal bool IsFormatDue => LatestFormat > Format && !FormatHeld && FormatWaitsFor.Count == 0;
 
     /// <summary>Whether another node runs a later release than the node that was asked, which may then ignore its reports.</summary>
-    internal bool IsFromEarlierNode => (_earlierClients is null && LatestFormat >= FormatRange.Third) || LaterNodes.Count > 0;
+    internal bool IsFromEarlierNode => (_earlierClients is null && LatestFormat >= FormatRange.V14) || LaterNodes.Count > 0;
 
     /// <summary>The nodes of a later release than the node that was asked. Before 0.9, only its members tell that release.</summary>
     internal IReadOnlyList<NodeStatus> LaterNodes =>

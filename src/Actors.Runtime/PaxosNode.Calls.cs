@@ -21,7 +21,7 @@ internal sealed partial class PaxosNode
     /// <exception cref="NodeStoppedException">The node has stopped.</exception>
     public Task<Outcome> ReadLastAsync(SlotKey log, CancellationToken cancellationToken)
     {
-        if (Layout.Format < FormatRange.Second)
+        if (Layout.Format < FormatRange.V10)
             return Task.FromResult(Outcome.NoLastSlot with { Slot = GuessLastSlot(log) });
         var observed = ObservedCall.BeginLast(Name, log);
         var call = Proposer.ReadLastAsync(log, _settings.OperationTimeout, cancellationToken);

@@ -217,7 +217,7 @@ internal sealed partial class PaxosNode : IDisposable
 
     private bool Keeps(RegisterKey key) => Layout is var layout && layout.Keeps(layout.IndexOf(Name), key);
 
-    private bool IsRepaired(RegisterKey key) => Layout.Format >= FormatRange.Fourth && Keeps(key);
+    private bool IsRepaired(RegisterKey key) => Layout.Format >= FormatRange.V15 && Keeps(key);
 
     private void OnVoting(string? problem)
     {

@@ -355,7 +355,7 @@ public sealed class ClientRegistersTests
         Assert.Equal(Own, await AdvanceAsync(wait));
     }
 
-    [Theory, InlineData(FormatRange.First, "waited"), InlineData(FormatRange.Second, "relayed")]
+    [Theory, InlineData(FormatRange.V3, "waited"), InlineData(FormatRange.V10, "relayed")]
     public async Task Nodes_are_asked_to_relay_only_in_a_format_in_which_all_can(int format, string told)
     {
         _nodes.Format = format;

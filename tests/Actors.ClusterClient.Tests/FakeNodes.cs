@@ -30,7 +30,7 @@ internal sealed class FakeNodes
     public Func<long, string> NodeOf { get; set; } = route => $"n{(route % 3) + 1}";
 
     /// <summary>The format that the nodes work in.</summary>
-    public int Format { get; set; } = FormatRange.First;
+    public int Format { get; set; } = FormatRange.V3;
 
     /// <summary>Nodes that are gone. A call to them fails at once.</summary>
     public HashSet<string> Gone { get; } = [];

@@ -20,8 +20,8 @@ public sealed class FormatTests(Installations installed)
     private static readonly LockCounts AllHeld = new(Waiting: 0, Held: 3, Lost: 0, Refused: 0);
 
     [Theory(Explicit = true)]
-    [InlineData("0.6", FormatRange.Third, "has format 2; this version reads format 1. Use the version that wrote it.")]
-    [InlineData("0.8", FormatRange.Fourth, null)]
+    [InlineData("0.6", FormatRange.V14, "has format 2; this version reads format 1. Use the version that wrote it.")]
+    [InlineData("0.8", FormatRange.V15, null)]
     public async Task It_waits_for_the_nodes_guests_and_clients_of_a_release_and_then_keeps_them_out_also_of_a_restored_cluster(
         string name,
         int format,

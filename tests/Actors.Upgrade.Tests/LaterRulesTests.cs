@@ -19,7 +19,7 @@ public sealed class LaterRulesTests
         using var data = new TempDirectory();
         await ZipFile.ExtractToDirectoryAsync(release.Stores, data.Path);
         await using var application = await StoredApplication.StartAsync(release, data.Path, silo =>
-            silo.GetRequiredService<MembershipHost>().Formats = new FormatRange(FormatRange.First, FormatRange.First)
+            silo.GetRequiredService<MembershipHost>().Formats = new FormatRange(FormatRange.V3, FormatRange.V3)
         );
         var node = application.Services.GetRequiredService<MembershipHost>();
         await using var locks = new LockService(application.Services.GetRequiredService<IRegisters>(), HeldLocks.Service);
@@ -35,11 +35,11 @@ public sealed class LaterRulesTests
                 SiloAddress = application.Services.GetRequiredService<ILocalSiloDetails>().SiloAddress,
             }
         );
-        Assert.Equal(FormatRange.First, node.Configuration.Format);
+        Assert.Equal(FormatRange.V3, node.Configuration.Format);
 
         application.ExpectNoClients();
         // The next format erases the log of the reminders.
-        node.Formats = new FormatRange(FormatRange.First, FormatRange.Fourth);
+        node.Formats = new FormatRange(FormatRange.V3, FormatRange.V15);
 
         await Eventually.IsAsync("the latest rules are followed", async () =>
             await MachineRules.FindAsync(application.Services) == MachineRules.Latest

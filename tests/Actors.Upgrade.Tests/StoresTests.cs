@@ -29,7 +29,7 @@ public sealed class StoresTests
         Assert.True(await HasClearedAsync() || (await node.ReadAsync(PurgeList.KeyOf(1))).Kind != OutcomeKind.Undecided);
 
         await Eventually.IsAsync("the state that it has cleared is purged", async () =>
-            node.Format >= FormatRange.Second
+            node.Format >= FormatRange.V10
             && await application.Services.GetRequiredService<Sweeper>().RunAsync(onLogs: null, CancellationToken.None) is { Missed: [] }
             && !await HasClearedAsync()
         );

@@ -94,5 +94,5 @@ internal static class UpgradeNode
     /// <summary>Makes this build one that reads later formats as well. Only tests can.</summary>
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static void ReadUpTo(IServiceProvider services, int format) =>
-        services.GetRequiredService<MembershipHost>().Formats = new FormatRange(FormatRange.First, format);
+        services.GetRequiredService<MembershipHost>().Formats = new FormatRange(FormatRange.V3, format);
 }

@@ -29,9 +29,9 @@ public sealed partial class OwnRulesTests
     [GeneratedRegex(@"^(?!\s*///).*\bLaterRules =", RegexOptions.Multiline)]
     private static partial Regex LaterRules();
 
-    [GeneratedRegex(@"\(\s*Format: (3|FormatRange\.First),")]
+    [GeneratedRegex(@"\(\s*Format: (3|FormatRange\.V3),")]
     private static partial Regex FirstFormat();
 
-    [GeneratedRegex(@"\(\s*Format: ([4-9]|10|FormatRange\.Second),")]
+    [GeneratedRegex(@"\(\s*Format: ([4-9]|10|FormatRange\.V10),")]
     private static partial Regex SecondFormat();
 }

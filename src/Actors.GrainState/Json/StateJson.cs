@@ -37,7 +37,7 @@ internal sealed partial class StateJson : IInspectedSerializer
     /// <summary>Refuses what would stand in the way of a rollback.</summary>
     public static JsonSerializationException TooEarly(string subject) =>
         new(
-            $"{subject} needs format {FormatRange.Fourth}, because release 0.6 could not read it. Finish the upgrade: 'actors status' "
+            $"{subject} needs format {FormatRange.V15}, because release 0.6 could not read it. Finish the upgrade: 'actors status' "
                 + "shows what the format waits for."
         );
 

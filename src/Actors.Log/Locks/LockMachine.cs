@@ -19,7 +19,7 @@ internal sealed class LockMachine : IAsyncDisposable
         // The log keeps the system's clock. Otherwise a test that sets the time of leases would stop the log.
         _machine = new(registers, name, LockState.Empty, Apply, options.Machine, loggers: loggers)
         {
-            OwnRules = [(Format: FormatRange.Second, ApplyWithGroups)],
+            OwnRules = [(Format: FormatRange.V10, ApplyWithGroups)],
             // Only a process that holds several locks asks for groups. One that looks at locks writes nothing.
             IsPatient = true,
             HasLeases = true,

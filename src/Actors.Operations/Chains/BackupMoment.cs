@@ -77,7 +77,7 @@ internal sealed class BackupMoment(string path, BackupHeader header, ChainLink? 
     /// <summary>The timeline in the registers of the moment's own file; null if the file lacks it, or is damaged there.</summary>
     public async Task<Timeline?> FindTimelineAsync(CancellationToken cancellationToken)
     {
-        if (Format < FormatRange.Third)
+        if (Format < FormatRange.V14)
             return null;
         try
         {

@@ -18,9 +18,9 @@ internal sealed class RevertComparison(ILiveData data, RevertHeader header, Reve
     public async Task WithAsync(BackupMoment to, BackupMoment? until, BackupMoment? next, UncertainStates? uncertain)
     {
         plan.Tally.Uncertain = uncertain;
-        var hasLineages = to.Format >= FormatRange.Third;
+        var hasLineages = to.Format >= FormatRange.V14;
         if (!hasLineages && !header.BringBack)
-            Warn($"The backup predates format {FormatRange.Third}: a state that was created anew would get its erased value back.");
+            Warn($"The backup predates format {FormatRange.V14}: a state that was created anew would get its erased value back.");
         foreach (var query in new[] { header.Query, Generic }.Distinct())
         {
             using var pages = await to.OpenAsync(cancellationToken);

@@ -8,7 +8,7 @@ namespace Actors.Protocol.Node;
 /// The binary form of a request and its answer: the format of the sender's layout (<see cref="FormatRange"/>), for a request the
 /// fingerprint of that layout, the other members of the record, the count of messages or replies, then each of these as in
 /// <see cref="PaxosCodec"/>, with a generation after each key that <see cref="PurgeList.Covers"/>. An answer has the format of its request,
-/// but begins with <see cref="FormatRange.First"/>.
+/// but begins with <see cref="FormatRange.V3"/>.
 /// </summary>
 internal static class BatchCodec
 {
@@ -130,7 +130,7 @@ internal static class BatchCodec
         var replies = answer.Replies;
         var count = WireSize.Fitting(replies, WireSize.AnswerMax);
         var output = WireBuffer.Take();
-        output.WriteByte(FormatRange.First);
+        output.WriteByte(FormatRange.V3);
         Write(output, answer.Mark);
         Write(output, answer.Heard);
         output.WriteNumber(count);
@@ -144,8 +144,8 @@ internal static class BatchCodec
     {
         RequireSize(bytes);
         var input = new WireReader(bytes);
-        if (input.ReadByte() is not FormatRange.First and var format)
-            throw new InvalidDataException($"An answer begins with {FormatRange.First}; this one begins with {format}.");
+        if (input.ReadByte() is not FormatRange.V3 and var format)
+            throw new InvalidDataException($"An answer begins with {FormatRange.V3}; this one begins with {format}.");
         var (mark, heard) = (ReadMark(ref input), ReadMarks(ref input, CountMax));
         var replies = new AcceptorReply[ReadCount(ref input, CountMax, ReplyBytesMin)];
         for (var i = 0; i < replies.Length; i++)
@@ -155,7 +155,7 @@ internal static class BatchCodec
     }
 
     private static bool HasGeneration(ClusterLayout layout, RegisterKey key) =>
-        layout.Format >= FormatRange.Second && PurgeList.Covers(key);
+        layout.Format >= FormatRange.V10 && PurgeList.Covers(key);
 
     private static void Write(ArrayBufferWriter<byte> output, StoreMark mark)
     {

@@ -25,9 +25,9 @@ internal sealed class ChainCuts(ClusterBackups backups, NodeRequests requests, B
     public async Task<BegunCut> BeginAsync(CutRequest request, CancellationToken cancellationToken)
     {
         var (cluster, layout) = (await identify(), own.Layout);
-        if (layout.Format < FormatRange.Third)
+        if (layout.Format < FormatRange.V14)
             throw new ClusteringException(
-                $"Continuous backups need format {FormatRange.Third}, and the cluster works in format {layout.Format}. "
+                $"Continuous backups need format {FormatRange.V14}, and the cluster works in format {layout.Format}. "
                     + "'actors status' shows what the format waits for. Single backups work meanwhile."
             );
         var timeline = await own.AskAsync(timeline => timeline.ReadAsync(cancellationToken));

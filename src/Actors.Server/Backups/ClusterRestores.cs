@@ -74,7 +74,7 @@ internal sealed class ClusterRestores(
                         $"Some nodes already serve data. Finish the restore {(isDrill ? "without" : "with")} --drill."
                     );
         // Whatever the format of the backup: in the first one, a node may misread what a restore adds (RestoreHistory).
-        await RequireFormatAsync(Math.Max(format, isDrill ? FormatRange.Fourth : FormatRange.Second), cancellationToken);
+        await RequireFormatAsync(Math.Max(format, isDrill ? FormatRange.V15 : FormatRange.V10), cancellationToken);
         var record = new RestoreRecord(backup, Guid.NewGuid(), RestoreStage.Begun, isDrill);
         await requests.AskAllAsync(
             Wire.BeginRestore,

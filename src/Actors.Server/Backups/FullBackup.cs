@@ -31,7 +31,7 @@ internal sealed class FullBackup(Cut cut, NodeRequests requests) : BackupState(c
     private async Task<byte[]?> CopyAsync(RegisterKey? after, CancellationToken cancellationToken)
     {
         if (
-            Cut.Layout.Format < FormatRange.Fourth
+            Cut.Layout.Format < FormatRange.V15
             || !HasAllRegisters
             || Cut.Stores.Values.Any(store => store.Generation != Cut.Generation)
         )
@@ -62,7 +62,7 @@ internal sealed class FullBackup(Cut cut, NodeRequests requests) : BackupState(c
     /// would be read twice, because they have the writes that are under way.</summary>
     private async Task<Dictionary<string, StorePage>> AskForDigestsAsync(FrozenPageRequest request, CancellationToken cancellationToken)
     {
-        if (Cut.Layout.Format < FormatRange.Third || !HasAllRegisters)
+        if (Cut.Layout.Format < FormatRange.V14 || !HasAllRegisters)
             return await AskAsync(request, cancellationToken);
         var pages = await AskAsync(request with { Whole = _node }, cancellationToken);
         foreach (var node in Sources.Where(node => node != _node))

@@ -51,9 +51,9 @@ internal sealed partial class AutomaticChanges(
     /// <param name="latest">The latest format of this node.</param>
     internal static ClusterConfiguration First(IReadOnlyList<NodeDescription> nodes, int all, int latest)
     {
-        var format = nodes.Min(node => node.Formats?.Max ?? FormatRange.First);
-        var colocates = all > 3 && nodes.Count > all / 2 && format >= FormatRange.Fourth && nodes.All(node => node.IsEmpty);
-        return ClusterConfiguration.First.In(nodes.Count == all || colocates ? format : FormatRange.First) with
+        var format = nodes.Min(node => node.Formats?.Max ?? FormatRange.V3);
+        var colocates = all > 3 && nodes.Count > all / 2 && format >= FormatRange.V15 && nodes.All(node => node.IsEmpty);
+        return ClusterConfiguration.First.In(nodes.Count == all || colocates ? format : FormatRange.V3) with
         {
             AwaitsZones = nodes.Any(node => node.Zone is not null),
             SetUpWith = format == latest ? format : 0,
@@ -112,7 +112,7 @@ internal sealed partial class AutomaticChanges(
             .Append(Allowed(order, nodes, isNew: present.SetUpWith >= latest));
         var next = Next(present, nodes, all(), limits, members());
         // Servers exist since the third format.
-        var isUpgrade = present.Format >= FormatRange.Third && present.SetUpWith < latest && !nodes.All(node => node.IsPaused);
+        var isUpgrade = present.Format >= FormatRange.V14 && present.SetUpWith < latest && !nodes.All(node => node.IsPaused);
         if (!isUpgrade || others is not [] || reconfiguration.Earlier is not [] || order.IsHeld || order.DespiteApplication)
             application.Reset();
         else if (
@@ -169,7 +169,7 @@ internal sealed partial class AutomaticChanges(
         if (nodes.Select(node => node.Formats!.Max).Concat(limits).Min() is var latest && latest > present.Format)
             return present.In(latest);
         var zones = NodeDescription.ZonesOf(nodes);
-        return present is { AwaitsZones: true, Format: >= FormatRange.Second } && members is not null && members.ProblemOf(zones) is null
+        return present is { AwaitsZones: true, Format: >= FormatRange.V10 } && members is not null && members.ProblemOf(zones) is null
             ? present.Planning(members, zones)
             : null;
     }

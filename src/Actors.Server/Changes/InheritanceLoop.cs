@@ -93,7 +93,7 @@ internal sealed partial class InheritanceLoop(
         if (!succession.Inherits(node))
             return;
         var (sweep, before, share) = (new InheritanceSweep(succession, node, noted), _registers, succession.ShareOf(node));
-        var heir = configuration.Format >= FormatRange.Second ? node : null;
+        var heir = configuration.Format >= FormatRange.V10 ? node : null;
         var sources = new QuorumCalls(time);
         var storing = Task.CompletedTask;
         try

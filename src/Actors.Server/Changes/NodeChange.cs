@@ -166,9 +166,9 @@ internal sealed class NodeChange(
     }
 
     private string? ProblemOfFormat() =>
-        _present.Format >= FormatRange.Second
+        _present.Format >= FormatRange.V10
             ? null
-            : $"Zones need format {FormatRange.Second}, and the cluster works in format {_present.Format}. "
+            : $"Zones need format {FormatRange.V10}, and the cluster works in format {_present.Format}. "
                 + (
                     reconfiguration.Earlier is { Count: > 0 } earlier
                         ? $"Install this release on {string.Join(", ", earlier)} first."

@@ -47,7 +47,7 @@ internal sealed class KeptIds(SiloRegisters silo, GrainLogs logs, DeclaredSilos 
             .SelectMany(each => each.Declaration?.Features ?? [])
             .Where(feature => feature.IsOurs())
             .DistinctBy(feature => (feature.Kind, feature.Name))
-        where feature.Kind == FeatureKinds.Directory || (feature.Kind == FeatureKinds.Reminders && format < FormatRange.Fifth)
+        where feature.Kind == FeatureKinds.Directory || (feature.Kind == FeatureKinds.Reminders && format < FormatRange.V16)
         select feature.Kind == FeatureKinds.Directory
             ? new KeptData
             {
@@ -57,7 +57,7 @@ internal sealed class KeptIds(SiloRegisters silo, GrainLogs logs, DeclaredSilos 
             : new KeptData
             {
                 Subject = "removed reminders",
-                Reason = $"They stay for two more snapshots of their table, or until format {FormatRange.Fifth} begins.",
+                Reason = $"They stay for two more snapshots of their table, or until format {FormatRange.V16} begins.",
             };
 
     private IAsyncEnumerable<KeyValuePair<RegisterKey, AcceptorState>> HeadsAsync(string family, CancellationToken cancellationToken) =>

@@ -30,9 +30,9 @@ internal sealed partial record FeedDefinition(string Name, StateQuery Query, Fun
 
     /// <summary>Why no feed can run in a format; null if feeds can.</summary>
     public static string? TooEarly(int format) =>
-        format >= FormatRange.Third
+        format >= FormatRange.V14
             ? null
-            : $"Feeds need format {FormatRange.Third}, and the cluster still works in format {format}. Finish the upgrade of all nodes and "
+            : $"Feeds need format {FormatRange.V14}, and the cluster still works in format {format}. Finish the upgrade of all nodes and "
                 + "guests: 'actors status' names what it waits for. A cluster without UseWriteOnce stays in its first format.";
 
     public static FeedSelection SelectionOf(StateQuery query) =>

@@ -45,7 +45,7 @@ internal sealed class DirectoryMachine : IAsyncDisposable
             OwnRules =
             [
                 (Format: 3, static (state, commands) => state.Apply(commands, rules: 2)),
-                (Format: FormatRange.Second, (state, commands) => state.Apply(commands, rules: 2, _limit.Allows)),
+                (Format: FormatRange.V10, (state, commands) => state.Apply(commands, rules: 2, _limit.Allows)),
             ],
             // A silo reads it at its start. That decides nothing, so the cluster still takes a backup.
             IsPatient = true,

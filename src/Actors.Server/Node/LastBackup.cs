@@ -22,7 +22,7 @@ internal sealed class LastBackup(MembershipSettings settings, KnownCluster clust
     /// <summary>The moment of the latest backup that this node knows of.</summary>
     public DateTimeOffset? TakenAt => Known?.TakenAt;
 
-    /// <summary>What this node tells the others; null before <see cref="FormatRange.Third"/>.</summary>
+    /// <summary>What this node tells the others; null before <see cref="FormatRange.V14"/>.</summary>
     public BackupRecord? Shared => IsShared ? Known : null;
 
     /// <summary>Whether this node has data of the application in files, and knows of no backup.</summary>
@@ -30,7 +30,7 @@ internal sealed class LastBackup(MembershipSettings settings, KnownCluster clust
         Shared is { TakenAt: null }
         && (_hasData = _hasData || TryRead(() => store.Others.Any(other => other is { Directory: not null, TakesBackup: false })));
 
-    private bool IsShared => cluster.Configuration.Format >= FormatRange.Third;
+    private bool IsShared => cluster.Configuration.Format >= FormatRange.V14;
 
     private DateTimeOffset Now => settings.WallClock.GetUtcNow();
 
@@ -55,7 +55,7 @@ internal sealed class LastBackup(MembershipSettings settings, KnownCluster clust
     /// <exception cref="ClusteringException">Too few nodes have stored it.</exception>
     public async Task<string?> ExpectAsync(TimeSpan? every) =>
         every <= TimeSpan.Zero || every > EveryMax ? $"The interval must be above 0 and at most {EveryMax.Days} days."
-        : !IsShared ? $"The cluster watches its backups from format {FormatRange.Third} on. 'actors status' shows what that waits for."
+        : !IsShared ? $"The cluster watches its backups from format {FormatRange.V14} on. 'actors status' shows what that waits for."
         : await SpreadAsync(new(Expected: new(every, Now), Reported: new(new(), Now))) > cluster.Nodes.Count / 2 ? null
         : throw new ClusteringException("Too few nodes have stored the interval.");
 

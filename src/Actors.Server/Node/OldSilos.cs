@@ -12,7 +12,7 @@ internal sealed partial class OldSilos(MembershipHost node)
     private readonly ILogger _logger = node.Settings.Loggers.CreateLogger(LogCategories.Start);
     private readonly LogThrottle _refusals = new(node.Settings.Time);
 
-    private bool IsInFirstFormat => node.Configuration.Format < FormatRange.Second;
+    private bool IsInFirstFormat => node.Configuration.Format < FormatRange.V10;
 
     /// <summary>Whether a request for this node's description comes from an old node. Builds before 0.3 send an address as the host. A
     /// starting node of 0.3 to 0.6 names no format, so it is asked for its own description, and has to retry until it answers.</summary>

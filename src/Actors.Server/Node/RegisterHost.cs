@@ -54,7 +54,7 @@ internal sealed class RegisterHost(
     /// <summary>All nodes of the cluster; empty unless this node runs.</summary>
     public IReadOnlyList<string> Nodes => _node?.Layout.Nodes ?? [];
 
-    public int Format => _node?.Layout.Format ?? FormatRange.First;
+    public int Format => _node?.Layout.Format ?? FormatRange.V3;
 
     /// <summary>What the node's start waits for; null if it does not wait.</summary>
     public string? WaitsBecause => membership?.WaitsBecause;
@@ -159,7 +159,7 @@ internal sealed class RegisterHost(
     ) => RegisterListing.ReadAsync(this, prefix, after, limit, cancellationToken);
 
     /// <summary>Without a membership, the nodes stay in the first format. Then a node of an earlier release counts as down.</summary>
-    public bool ReadsRanges => membership is null || Format >= FormatRange.Second;
+    public bool ReadsRanges => membership is null || Format >= FormatRange.V10;
 
     Task<StorePage> ILogRegisters.ReadRangeAsync(RangeRequest request, CancellationToken cancellationToken) =>
         Ranges.ReadAsync(RequireRanges(), request, cancellationToken);
@@ -198,7 +198,7 @@ internal sealed class RegisterHost(
 
     bool ILogRegisters.AllowsPurges => true;
 
-    bool ILogRegisters.ReadsLast => Format >= FormatRange.Second;
+    bool ILogRegisters.ReadsLast => Format >= FormatRange.V10;
 
     Task<Outcome> ILogRegisters.ReadLastAsync(SlotKey log, CancellationToken cancellationToken) =>
         UnlessStopped(Node.ReadLastAsync(log, cancellationToken));

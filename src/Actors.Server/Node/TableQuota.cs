@@ -13,7 +13,7 @@ internal sealed record TableQuota(MachineQuota Quota)
     /// <summary>The options of these machines. Beside the state, a snapshot has the results of the latest commands: up to 190 MiB
     /// while reminders are set as fast as the log takes them.</summary>
     public static StateMachineOptions Options { get; } =
-        new() { SnapshotBytesMax = 2 * StateMachineOptions.SnapshotBytesMaxDefault, LargeSnapshotsFormat = FormatRange.Second };
+        new() { SnapshotBytesMax = 2 * StateMachineOptions.SnapshotBytesMaxDefault, LargeSnapshotsFormat = FormatRange.V10 };
 
     public static MachineQuota Of(IServiceProvider services) => (services.GetService<TableQuota>() ?? Default).Quota;
 }

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Actors.Server.Reminders;
 
-/// <summary>The reminders of a service before <see cref="FormatRange.Fifth"/>: one state machine, which every silo has in memory. Each
+/// <summary>The reminders of a service before <see cref="FormatRange.V16"/>: one state machine, which every silo has in memory. Each
 /// change returns null once the machine is frozen, and then has no effect.</summary>
 internal sealed class ReminderMachine : IAsyncDisposable
 {
@@ -33,7 +33,7 @@ internal sealed class ReminderMachine : IAsyncDisposable
             OwnRules =
             [
                 (Format: 3, Rules((state, command) => state.ApplyWithTicks(command))),
-                (Format: FormatRange.Second, Rules((state, command) => state.ApplyWithin(_limit, command))),
+                (Format: FormatRange.V10, Rules((state, command) => state.ApplyWithin(_limit, command))),
             ],
             Role = isOnlyShown ? MachineRole.Onlooker : MachineRole.Member,
             Limit = _limit,
@@ -74,7 +74,7 @@ internal sealed class ReminderMachine : IAsyncDisposable
         return DoneBy(await _machine.ExecuteAsync(CommandFor(grain, name, version) with { HasTicked = true }).ConfigureAwait(false));
     }
 
-    /// <summary>Only for <see cref="FormatRange.Fifth"/>: an earlier release would ignore the command, and go on.</summary>
+    /// <summary>Only for <see cref="FormatRange.V16"/>: an earlier release would ignore the command, and go on.</summary>
     public async Task FreezeAsync(CancellationToken cancellationToken)
     {
         if (!(await _machine.QueryStaleAsync(cancellationToken).ConfigureAwait(false)).State.IsFrozen)

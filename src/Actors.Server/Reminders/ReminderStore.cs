@@ -15,7 +15,7 @@ namespace Actors.Server.Reminders;
 
 /// <summary>
 /// The reminders of a service, wherever they are at present. They begin in a <see cref="ReminderMachine"/>. In
-/// <see cref="FormatRange.Fifth"/>, that machine is frozen, and all changes go to <see cref="ReminderRows"/>. Until the
+/// <see cref="FormatRange.V16"/>, that machine is frozen, and all changes go to <see cref="ReminderRows"/>. Until the
 /// <see cref="ReminderConversion"/> has ended, a reminder without a row is that of the frozen machine, and is copied before its first
 /// change.
 /// </summary>
@@ -55,7 +55,7 @@ internal sealed class ReminderStore : IAsyncDisposable
     }
 
     /// <summary>Whether the cluster is known to have the format of rows.</summary>
-    public bool MayConvert => _registers.Format >= FormatRange.Fifth;
+    public bool MayConvert => _registers.Format >= FormatRange.V16;
 
     /// <summary>The frozen machine, until all its reminders have rows.</summary>
     private ReminderState? Frozen => _isCopied ? null : _frozen;

@@ -31,7 +31,7 @@ internal sealed class ClusterRepair(
 
     private ClusterLayout Layout => calls.StoreOf(StoreIds.Registers).Layout;
 
-    private bool IsOn => Layout is { Format: >= FormatRange.Fourth, Nodes.Count: > 1 };
+    private bool IsOn => Layout is { Format: >= FormatRange.V15, Nodes.Count: > 1 };
 
     public Task RunAsync(CancellationToken stopping)
     {
@@ -62,7 +62,7 @@ internal sealed class ClusterRepair(
         if (Layout.Nodes.Count == 1)
             return new(InSync: true);
         if (!IsOn)
-            return new(Refusal: $"Repair needs format {FormatRange.Fourth}. 'actors status' names what that format waits for.");
+            return new(Refusal: $"Repair needs format {FormatRange.V15}. 'actors status' names what that format waits for.");
         var syncing = Task.WhenAll(SyncAsync(_registers, scans, cancellationToken), SyncAsync(_clustering, scans, cancellationToken));
         while (!await scheduler.EndsWithinAsync(syncing, SyncPause, CancellationToken.None))
             await show(new(Behind: health.FindBehind()));

@@ -34,7 +34,7 @@ internal sealed class RepairCalls(IRepairHost node, SyncHealth health, [OwnClock
         if (call.Request is not { } request)
             return [];
         // While five acceptors become three, each store inherits past its journal.
-        if (store.Layout is { Format: < FormatRange.Fourth } or { Quorums.Remaining: not null })
+        if (store.Layout is { Format: < FormatRange.V15 } or { Quorums.Remaining: not null })
             throw new OtherConfigurationException("The cluster is changing its format or its acceptors.");
         if (node.AlmostFull is not { } full)
             return await store.RepairAsync(request);

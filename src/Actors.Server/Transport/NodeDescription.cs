@@ -62,7 +62,7 @@ internal sealed record NodeDescription(
 
     /// <summary>Whether the node runs 0.4 or earlier. Tests limit the formats of this build, which names its stores.</summary>
     [JsonIgnore]
-    public bool IsTooOld => Formats is null or { Max: < FormatRange.Second } && Stores is null;
+    public bool IsTooOld => Formats is null or { Max: < FormatRange.V10 } && Stores is null;
 
     /// <summary>Whether all is there that must be: JSON may have null anywhere. What nodes of earlier versions do not tell may be
     /// missing.</summary>
@@ -106,7 +106,7 @@ internal sealed record NodeDescription(
             MembershipVersion,
             Configuration?.Epoch ?? 0,
             Inherits,
-            Configuration?.Format ?? FormatRange.First,
+            Configuration?.Format ?? FormatRange.V3,
             Formats,
             HasInherited,
             Details: Details,
@@ -132,7 +132,7 @@ internal sealed record ScrubReport(DateTimeOffset? VerifiedAt = null, bool Claim
 /// <param name="EpochSince">Since when its process is in the present epoch; null from earlier versions.</param>
 /// <param name="MembershipAcceptors">How many nodes keep each version of the membership; null if that is not known.</param>
 /// <param name="Clients">Null if no later format is to come, from a node without registers, and from earlier versions.</param>
-/// <param name="Backup">Null before <see cref="FormatRange.Third"/>.</param>
+/// <param name="Backup">Null before <see cref="FormatRange.V14"/>.</param>
 /// <param name="LacksBackup">Whether it has data, and knows of no backup.</param>
 internal sealed record NodeDetails(
     string? Version,

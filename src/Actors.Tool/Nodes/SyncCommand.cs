@@ -21,7 +21,7 @@ internal static class SyncCommand
         };
         var ifSupported = new Option<bool>("--if-supported")
         {
-            Description = $"Succeed at once if the cluster has not reached format {FormatRange.Fourth}, as during an upgrade from 0.6.",
+            Description = $"Succeed at once if the cluster has not reached format {FormatRange.V15}, as during an upgrade from 0.6.",
         };
         var command = new ToolCommand(
             "sync",
@@ -47,7 +47,7 @@ internal static class SyncCommand
                 if (
                     parsed.GetValue(ifSupported)
                     && await cluster.AskAsync(node => node.GetStatusAsync(either.Token), either.Token)
-                        is { Decides: true, Format: < FormatRange.Fourth and var format }
+                        is { Decides: true, Format: < FormatRange.V15 and var format }
                 )
                     return Answer.Line(
                         ExitCode.Done,

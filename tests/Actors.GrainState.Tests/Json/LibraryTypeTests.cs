@@ -120,7 +120,7 @@ public sealed class LibraryTypeTests : IDisposable
     [Fact]
     public async Task What_release_06_cannot_read_waits_for_its_format()
     {
-        var registers = new WrappedRegisters(new MemoryRegisters()) { Format = FormatRange.Third };
+        var registers = new WrappedRegisters(new MemoryRegisters()) { Format = FormatRange.V14 };
         var silo = _silos.Build(
             services => services.AddSingleton<IRegisters>(registers),
             o => o.SystemTextJsonTypes.Add(typeof(OrderNumber))
@@ -138,7 +138,7 @@ public sealed class LibraryTypeTests : IDisposable
                 (await Assert.ThrowsAsync<ArgumentException>(write)).Message,
                 StringComparison.Ordinal
             );
-        registers.Format = FormatRange.Fourth;
+        registers.Format = FormatRange.V15;
         foreach (var write in writes)
             await write();
     }

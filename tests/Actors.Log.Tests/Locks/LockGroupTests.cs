@@ -13,7 +13,7 @@ public sealed class LockGroupTests : IAsyncDisposable
         Round = Lease / 3;
     private static readonly LockOptions Options = new() { Machine = new() { ObjectionTime = TimeSpan.FromMilliseconds(20) } };
 
-    private readonly SiloRegisters _silo = new() { Format = FormatRange.Second };
+    private readonly SiloRegisters _silo = new() { Format = FormatRange.V10 };
     private readonly SteppedTime _time = new();
     private readonly LockService _locks,
         _other;
@@ -55,12 +55,12 @@ public sealed class LockGroupTests : IAsyncDisposable
     [Fact(Timeout = Hang.AfterMs)]
     public async Task Locks_are_renewed_alone_until_the_format_begins_and_are_kept_through_the_change()
     {
-        _silo.Format = FormatRange.First;
+        _silo.Format = FormatRange.V3;
         var held = await HoldAsync("a", "b");
         await RenewAsync(held);
         Assert.Equal([LockAction.Renew, LockAction.Renew], Renewals().Select(each => each.Action));
 
-        _silo.Format = FormatRange.Second;
+        _silo.Format = FormatRange.V10;
 
         await Eventually.IsAsync(() => Steps().Contains(VersionStepKind.Take));
         while (Renewals()[^1].Action != LockAction.RenewGroup)

@@ -58,7 +58,7 @@ public sealed class BatchCodecTests
     [Fact]
     public void A_batch_in_the_format_of_another_epoch_is_refused()
     {
-        var next = new ClusterLayout(Given.ThreeNodes.Nodes, 3, epoch: 1, format: FormatRange.First + 1);
+        var next = new ClusterLayout(Given.ThreeNodes.Nodes, 3, epoch: 1, format: FormatRange.V3 + 1);
         var batch = BatchCodec.Encode(new AcceptorRequest("x", default, []) { Epoch = 1 }, next);
         Assert.Equal("x", BatchCodec.DecodeRequest(batch, next).From);
         var refused = Assert.Throws<OtherConfigurationException>(() => BatchCodec.DecodeRequest(batch, Given.ThreeNodes));

@@ -168,7 +168,7 @@ public sealed class FailingLoopTests : IAsyncDisposable
                     _clock.AddTo(builder.Services.AddSingleton<IFatalErrorHandler>(end));
             });
             if (name == "n3")
-                host.Services.GetRequiredService<MembershipHost>().Formats = new(FormatRange.First, FormatRange.Second);
+                host.Services.GetRequiredService<MembershipHost>().Formats = new(FormatRange.V3, FormatRange.V10);
             return host;
         });
         _clock.Fail("AutomaticChanges");

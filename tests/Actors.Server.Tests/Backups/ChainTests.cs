@@ -77,7 +77,7 @@ public sealed class ChainTests : IAsyncDisposable, IProgress<BackupEvent>
     [Fact]
     public async Task It_waits_for_its_format_and_begins_anew_when_notes_overflow()
     {
-        await _nodes.StartInFormatAsync(FormatRange.Second);
+        await _nodes.StartInFormatAsync(FormatRange.V10);
         await WriteAsync("ada", "of format 10");
         using var node = Follow();
         await SaysAsync("need format 14");

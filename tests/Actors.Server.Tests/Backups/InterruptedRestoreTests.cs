@@ -62,7 +62,7 @@ public sealed class InterruptedRestoreTests : IDisposable
     [InlineData(10)]
     public async Task A_restore_needs_only_the_second_format(int ofBackup)
     {
-        await StartInAsync(FormatRange.Second);
+        await StartInAsync(FormatRange.V10);
         Assert.Null(await RestoreAsync(int.MaxValue, ofBackup));
         AssertWhole();
     }
@@ -126,7 +126,7 @@ public sealed class InterruptedRestoreTests : IDisposable
     /// <param name="requests">How many requests reach a node.</param>
     /// <param name="format">That of the backup.</param>
     /// <returns>Why it did not complete; null if it did.</returns>
-    private async Task<string?> RestoreAsync(int requests, int format = FormatRange.First, bool isDrill = false, Guid? other = null)
+    private async Task<string?> RestoreAsync(int requests, int format = FormatRange.V3, bool isDrill = false, Guid? other = null)
     {
         _requests = 0;
         var asked = new NodeRequests("", AskAsync, _cluster!.Parts["n1"], _time);

@@ -43,8 +43,8 @@ public sealed class UndecodedBackupTests : IDisposable
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData(FormatRange.Third, false)]
-    [InlineData(FormatRange.Fourth, true)]
+    [InlineData(FormatRange.V14, false)]
+    [InlineData(FormatRange.V15, true)]
     public async Task Equal_proposals_are_copied_once_all_nodes_can_hash_them(int format, bool isUndecoded)
     {
         Write(new(new("promised"), new(Ballot.Owner, null, null)), "n2");
@@ -119,7 +119,7 @@ public sealed class UndecodedBackupTests : IDisposable
             _stores[node].Write([row], durable: false);
     }
 
-    private async Task AssertBackupAsync(int format = FormatRange.Fourth, string? dropsOut = null)
+    private async Task AssertBackupAsync(int format = FormatRange.V15, string? dropsOut = null)
     {
         using var nodes = new BackupNodes(new(_stores.Keys, 3, format: format), TimeProvider.System) { Open = node => _stores[node] };
         await nodes.StartAsync();

@@ -15,8 +15,8 @@ namespace Actors.Server.Tests;
 /// <summary>Servers that are upgraded while their application is stopped.</summary>
 public sealed class ApplicationWaitTests
 {
-    private const int Earlier = FormatRange.Fourth,
-        Later = FormatRange.Fifth;
+    private const int Earlier = FormatRange.V15,
+        Later = FormatRange.V16;
 
     private static readonly SiloId Web = new("web", "127.0.0.1:1@1");
 
@@ -92,7 +92,7 @@ public sealed class ApplicationWaitTests
             )
         );
         var node = host.Services.GetRequiredService<MembershipHost>();
-        (node.Formats, node.Clients.Patience) = (new(FormatRange.First, format), TimeSpan.Zero);
+        (node.Formats, node.Clients.Patience) = (new(FormatRange.V3, format), TimeSpan.Zero);
         return host;
     }
 }

@@ -14,10 +14,10 @@ namespace Actors.Server.Tests;
 /// <summary>Nodes that read one more format than the first, beside nodes that do not.</summary>
 public sealed class AutomaticChangesTests
 {
-    private const int Later = FormatRange.Second;
+    private const int Later = FormatRange.V10;
 
-    private static readonly FormatRange Old = new(FormatRange.First, FormatRange.First),
-        New = new(FormatRange.First, Later);
+    private static readonly FormatRange Old = new(FormatRange.V3, FormatRange.V3),
+        New = new(FormatRange.V3, Later);
 
     [Fact]
     public async Task Nodes_are_upgraded_one_by_one_and_back_until_all_read_the_next_format()
@@ -25,7 +25,7 @@ public sealed class AutomaticChangesTests
         await using var nodes = await StartAsync(Old);
         await RestartAsync(nodes, New, "n1", "n2");
         await RestartAsync(nodes, Old, "n2", "n1");
-        Assert.All(nodes.Names, name => Assert.Equal(FormatRange.First, nodes[name].Configuration.Format));
+        Assert.All(nodes.Names, name => Assert.Equal(FormatRange.V3, nodes[name].Configuration.Format));
 
         await RestartAsync(nodes, New, nodes.Names);
 
@@ -205,11 +205,11 @@ public sealed class AutomaticChangesTests
     }
 
     [Theory]
-    [InlineData(5, true, FormatRange.Fifth, true)]
-    [InlineData(5, true, FormatRange.Fourth, true)]
-    [InlineData(5, false, FormatRange.Fourth, false)]
-    [InlineData(5, true, FormatRange.Third, false)]
-    [InlineData(7, true, FormatRange.Fourth, false)]
+    [InlineData(5, true, FormatRange.V16, true)]
+    [InlineData(5, true, FormatRange.V15, true)]
+    [InlineData(5, false, FormatRange.V15, false)]
+    [InlineData(5, true, FormatRange.V14, false)]
+    [InlineData(7, true, FormatRange.V15, false)]
     public void A_large_cluster_is_set_up_to_colocate_only_by_a_majority_of_empty_nodes_that_can(
         int all,
         bool isEmpty,
@@ -225,12 +225,12 @@ public sealed class AutomaticChangesTests
         };
 
         var first = AutomaticChanges.First(
-            [node, node with { Node = "n2" }, node with { Node = "n3", Formats = new(FormatRange.First, format), IsEmpty = isEmpty }],
+            [node, node with { Node = "n2" }, node with { Node = "n3", Formats = new(FormatRange.V3, format), IsEmpty = isEmpty }],
             all,
             FormatRange.Present.Max
         );
 
-        Assert.Equal((colocates, colocates ? format : FormatRange.First), (first.Colocates, first.Format));
+        Assert.Equal((colocates, colocates ? format : FormatRange.V3), (first.Colocates, first.Format));
     }
 
     private static async Task<BareNodes> StartAsync(FormatRange formats)

@@ -17,7 +17,7 @@ namespace Actors.Server.Tests;
 public sealed class EarlierClientTests
 {
     private const int Any = int.MaxValue,
-        Before = FormatRange.Second;
+        Before = FormatRange.V10;
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 

@@ -6,7 +6,7 @@ namespace Actors.Server.Tests;
 
 public sealed class FormatHoldTests
 {
-    private const int First = FormatRange.First,
+    private const int First = FormatRange.V3,
         Later = First + 1;
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;

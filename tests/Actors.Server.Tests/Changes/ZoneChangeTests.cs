@@ -102,7 +102,7 @@ public sealed class ZoneChangeTests
     [Fact]
     public async Task Zones_wait_for_their_format_and_for_the_command_and_wrong_ones_are_refused()
     {
-        await using var nodes = new BareNodes { Formats = new(FormatRange.First, FormatRange.First) };
+        await using var nodes = new BareNodes { Formats = new(FormatRange.V3, FormatRange.V3) };
         await nodes.StartAllAsync();
         await DecideAllAsync(nodes["n1"], "shipped");
         await RefusesAsync(Zones("abc"), "Zones need format 10, and the cluster works in format 3.");

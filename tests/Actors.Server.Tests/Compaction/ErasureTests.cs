@@ -160,7 +160,7 @@ public sealed class ErasureTests : IAsyncDisposable
     [Fact]
     public async Task It_is_no_success_while_names_cannot_be_purged()
     {
-        await _nodes.StartInFormatAsync(FormatRange.First);
+        await _nodes.StartInFormatAsync(FormatRange.V3);
         await ChangeAsync("ada", "a-secret");
         await ChangeAsync("ada", null);
         using var node = new OperatorClient(OperatedNodes.CallerOf(_nodes.Nodes["n2"]));

@@ -21,7 +21,7 @@ public sealed class FeedStoryTests
     public async Task On_guests_a_feed_waits_for_its_format_and_outlives_nodes_leaders_and_its_code()
     {
         await using var nodes = new NodeSet();
-        await nodes.StartInFormatAsync(FormatRange.Second);
+        await nodes.StartInFormatAsync(FormatRange.V10);
         await nodes.StartGuestAsync("web", silo => _mirror.AddTo(silo));
         var node = nodes.Services("n1");
         var feeds = node.GetRequiredService<IStateFeeds>();

@@ -15,7 +15,7 @@ public sealed class LastVersionTests
     public async Task From_its_format_on_the_acceptors_tell_the_last_version_and_a_deactivation_trims_the_others()
     {
         await using var nodes = new NodeSet();
-        await nodes.StartInFormatAsync(FormatRange.First);
+        await nodes.StartInFormatAsync(FormatRange.V3);
         var cart = nodes.Services("n1").GetRequiredService<IGrainFactory>().GetGrain<ICartGrain>("last");
         var log = new SlotKey($"grains/Default/state/{Uri.EscapeDataString(cart.GetGrainId().ToString())}", 0);
         var hosts = nodes.Nodes.Keys.Select(node => nodes.Services(node).GetRequiredService<RegisterHost>()).ToList();

@@ -13,7 +13,7 @@ public sealed class NodeDownWritesTests
     public async Task Further_writes_need_no_classic_round_on_a_node_or_a_guest_also_through_a_wrapper()
     {
         await using var nodes = new NodeSet();
-        await nodes.StartInFormatAsync(FormatRange.First);
+        await nodes.StartInFormatAsync(FormatRange.V3);
         await nodes.StartGuestAsync("guest");
         var writers = await Task.WhenAll(BeginAsync("n1"), BeginAsync("guest"));
         await nodes.UpgradeAsync();

@@ -234,7 +234,7 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
         var members = nodes.Nodes.Keys.Select(node => nodes.Services(node).GetRequiredService<MembershipHost>()).ToList();
         var present = (await Task.WhenAll(members.Select(member => member.InLatestFormatAsync())))[0];
         foreach (var member in members)
-            member.Formats = new FormatRange(FormatRange.First, later);
+            member.Formats = new FormatRange(FormatRange.V3, later);
         await members[0].DecideAsync(present.In(later));
         await Eventually.IsAsync("all nodes work in the later format", () =>
             Task.FromResult(members.TrueForAll(member => member.Configuration.Format == later))
@@ -248,13 +248,13 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
     {
         await using var nodes = new NodeSet();
         await nodes.StartAsync(node =>
-            Build(node, new FormatRange(FormatRange.First, node == "n3" ? FormatRange.First : FormatRange.Present.Max))
+            Build(node, new FormatRange(FormatRange.V3, node == "n3" ? FormatRange.V3 : FormatRange.Present.Max))
         );
         await nodes.StartGuestAsync("guest");
         var registers = nodes.Services("guest").GetRequiredService<IRegisters>();
         await DecideAsync(registers, "before");
         var cluster = nodes.Services("n1").GetRequiredService<IClusterOperator>();
-        Assert.Equal(FormatRange.First, (await cluster.GetStatusAsync(Token)).Format);
+        Assert.Equal(FormatRange.V3, (await cluster.GetStatusAsync(Token)).Format);
 
         await nodes.UpgradeAsync();
 

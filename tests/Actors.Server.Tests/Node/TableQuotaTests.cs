@@ -26,7 +26,7 @@ public sealed class TableQuotaTests
     public async Task Callers_of_grains_are_told_why_the_list_of_problems_names_the_tables_and_there_is_room_after_removals()
     {
         await using var nodes = new NodeSet();
-        await nodes.StartInFormatAsync(FormatRange.Fourth, silo =>
+        await nodes.StartInFormatAsync(FormatRange.V15, silo =>
             silo.UseWriteOnceReminders()
                 .AddWriteOnceGrainDirectory(BusyGrain.Directory)
                 .Services.AddSingleton(new TableQuota(new MachineQuota(Keys: Keys)))

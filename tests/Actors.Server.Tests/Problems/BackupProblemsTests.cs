@@ -37,7 +37,7 @@ public sealed class BackupProblemsTests
     public async Task The_status_follows_the_backups_through_an_upgrade_and_restarts()
     {
         await using var nodes = new NodeSet();
-        await nodes.StartInFormatAsync(FormatRange.Second);
+        await nodes.StartInFormatAsync(FormatRange.V10);
         await Get<IRegisters>("n1").WriteOnce<int>("data").TryInitializeAsync(1, cancellationToken: Token);
         Assert.Contains("from format 14 on", await Own("n1").ExpectAsync(null), StringComparison.Ordinal);
         Assert.Null(await UntilAsync("n1", problem: null));

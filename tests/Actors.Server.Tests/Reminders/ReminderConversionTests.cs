@@ -28,7 +28,7 @@ public sealed class ReminderConversionTests
     public async Task Callers_on_any_silo_see_their_own_changes_throughout(int seed)
     {
         var (registers, random) = (new MemoryRegisters(), new Random(seed));
-        var silos = Enumerable.Range(0, 3).Select(_ => new MemoryTable(registers.Connect(), FormatRange.Fourth)).ToArray();
+        var silos = Enumerable.Range(0, 3).Select(_ => new MemoryTable(registers.Connect(), FormatRange.V15)).ToArray();
         var record = new ConcurrentDictionary<GrainId, string>();
         foreach (var entry in Enumerable.Range(0, 60).Select(i => Entry($"{i % 4}-{i / 4}", type: i % 3 == 0 ? "one" : "other")))
             record[entry.GrainId] = (await silos[0].Table.UpsertRow(entry))!;
@@ -37,7 +37,7 @@ public sealed class ReminderConversionTests
 
         await Task.WhenAll(callers.Select(own => CallAsync([.. own], new(seed + own.Key))).Append(converting));
 
-        await using var late = new MemoryTable(registers.Connect(), FormatRange.First);
+        await using var late = new MemoryTable(registers.Connect(), FormatRange.V3);
         Assert.Equivalent(
             record,
             (await late.Table.ReadRows(0, 0)).Reminders.ToDictionary(row => row.GrainId, row => row.ETag),
@@ -45,7 +45,7 @@ public sealed class ReminderConversionTests
         );
         foreach (var silo in silos)
         {
-            silo.Format = FormatRange.Fifth;
+            silo.Format = FormatRange.V16;
             await silo.ConvertAsync();
             await silo.DisposeAsync();
         }
@@ -56,12 +56,12 @@ public sealed class ReminderConversionTests
         {
             for (var deaths = random.Next(4); deaths >= 0; deaths--)
             {
-                await using var converter = new MemoryTable(registers.Connect(), FormatRange.Fifth);
+                await using var converter = new MemoryTable(registers.Connect(), FormatRange.V16);
                 var steps = deaths > 0 ? random.Next(1, 4) : int.MaxValue;
                 var converted = converter.ConvertAsync(step: 3, async () =>
                 {
                     foreach (var silo in silos.Where(_ => random.Next(20) == 0))
-                        silo.Format = FormatRange.Fifth;
+                        silo.Format = FormatRange.V16;
                     await Task.Delay(random.Next(3), Token);
                     ObjectDisposedException.ThrowIf(--steps == 0, converter);
                 });
@@ -98,16 +98,16 @@ public sealed class ReminderConversionTests
     public async Task A_conversion_resumes_with_the_missing_rows_and_keeps_first_ticks()
     {
         var registers = new MemoryRegisters();
-        await using var first = new MemoryTable(registers, FormatRange.Fourth) { IsScheduled = true };
+        await using var first = new MemoryTable(registers, FormatRange.V15) { IsScheduled = true };
         await Eventually.IsAsync("first ticks are recorded", () => first.Store.OpenAsync(Token));
         var entries = Enumerable.Range(0, 20).Select(i => Entry($"{i}")).ToList();
         await Task.WhenAll(entries.Select(first.Table.UpsertRow));
         await first.Table.NoteTickAsync(entries[0].GrainId, "r", ReminderRow.VersionOf(entries[0].ETag)!.Value);
-        first.Format = FormatRange.Fifth;
+        first.Format = FormatRange.V16;
         await Assert.ThrowsAsync<TimeoutException>(() => first.ConvertAsync(step: 15, () => throw new TimeoutException()));
 
         var proposed = new ConcurrentQueue<string>();
-        await using var second = new MemoryTable(registers, FormatRange.Fifth) { Before = key => Task.Run(() => proposed.Enqueue(key)) };
+        await using var second = new MemoryTable(registers, FormatRange.V16) { Before = key => Task.Run(() => proposed.Enqueue(key)) };
         await second.ConvertAsync();
 
         Assert.Equal(5, proposed.Count(key => key.StartsWith(Rows, StringComparison.Ordinal) && !key.EndsWith('/')));
@@ -128,7 +128,7 @@ public sealed class ReminderConversionTests
     public async Task Rows_stay_usable_if_a_recovery_has_lost_the_stages()
     {
         var (registers, recovered, entry) = (new MemoryRegisters(), new MemoryRegisters(), Entry("ada"));
-        await using var before = new MemoryTable(registers, FormatRange.Fifth);
+        await using var before = new MemoryTable(registers, FormatRange.V16);
         entry.ETag = await before.Table.UpsertRow(entry);
         await before.ConvertAsync();
         foreach (var (key, winner) in registers.Decided.Where(each => each.Key.Value.StartsWith(Rows, StringComparison.Ordinal)))
@@ -136,7 +136,7 @@ public sealed class ReminderConversionTests
         foreach (var log in (SlotKey[])[new("reminders/default", 0), new("reminders/default/snapshots", 0)])
             await recovered.TrimAsync(new(log.Log, registers.FloorOf(log)), Token);
 
-        await using var after = new MemoryTable(recovered, FormatRange.Fifth);
+        await using var after = new MemoryTable(recovered, FormatRange.V16);
         Assert.Equivalent(entry, Assert.Single((await after.Table.ReadRows(0, 0)).Reminders));
     }
 
@@ -147,13 +147,13 @@ public sealed class ReminderConversionTests
         await using var nodes = new NodeSet();
         await nodes.StartAsync((silo, node) => silo.UseWriteOnce(o => nodes.Fill(o, node)));
         var (host, goes) = (nodes.Services("n1").GetRequiredService<RegisterHost>(), new TaskCompletionSource());
-        await using var quick = new MemoryTable(host, FormatRange.Fourth);
+        await using var quick = new MemoryTable(host, FormatRange.V15);
         var (removed, kept) = (Entry("ada-the-customer"), Entry("bob-the-customer"));
         (removed.ETag, kept.ETag) = (await quick.Table.UpsertRow(removed), await quick.Table.UpsertRow(kept));
-        quick.Format = FormatRange.Fifth;
+        quick.Format = FormatRange.V16;
         var held = new ConcurrentQueue<string>();
-        await using var copier = new MemoryTable(host, FormatRange.Fifth) { Before = key => HoldAsync(key, !key.EndsWith('/')) };
-        await using var reader = new MemoryTable(host, FormatRange.Fifth) { Before = key => HoldAsync(key, key.EndsWith('/')) };
+        await using var copier = new MemoryTable(host, FormatRange.V16) { Before = key => HoldAsync(key, !key.EndsWith('/')) };
+        await using var reader = new MemoryTable(host, FormatRange.V16) { Before = key => HoldAsync(key, key.EndsWith('/')) };
         var (copying, reading) = (copier.ConvertAsync(), reader.Table.ReadRows(0, 0));
         await Eventually.IsAsync(() => held.Count == 3);
 

@@ -17,7 +17,7 @@ public sealed class ReminderRowsTests : IAsyncLifetime
     private readonly MemoryRegisters _registers = new();
     private readonly MemoryTable _silo;
 
-    public ReminderRowsTests() => _silo = new(_registers, FormatRange.Fifth);
+    public ReminderRowsTests() => _silo = new(_registers, FormatRange.V16);
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
@@ -110,7 +110,7 @@ public sealed class ReminderRowsTests : IAsyncLifetime
     public async Task Rows_belong_to_their_service_and_are_no_states(string text, int times)
     {
         var serviceId = string.Concat(Enumerable.Repeat(text, times));
-        await using var other = new MemoryTable(_registers, FormatRange.Fifth, serviceId);
+        await using var other = new MemoryTable(_registers, FormatRange.V16, serviceId);
         var entry = Entry("a/b", type: "Sales/Quote");
         await other.Table.UpsertRow(entry);
 

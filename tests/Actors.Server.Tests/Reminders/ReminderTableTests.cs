@@ -260,11 +260,11 @@ public abstract class ReminderTableTests : IAsyncDisposable
         Assert.Equal(ReminderState.Empty.Apply(set).State.Find("grain", "0"), after.Find("grain", "0"));
     }
 
-    public sealed class InTheMachine() : ReminderTableTests(FormatRange.Fourth);
+    public sealed class InTheMachine() : ReminderTableTests(FormatRange.V15);
 
-    public sealed class DuringTheConversion() : ReminderTableTests(FormatRange.Fifth);
+    public sealed class DuringTheConversion() : ReminderTableTests(FormatRange.V16);
 
-    public sealed class InRows() : ReminderTableTests(FormatRange.Fifth), IAsyncLifetime
+    public sealed class InRows() : ReminderTableTests(FormatRange.V16), IAsyncLifetime
     {
         public ValueTask InitializeAsync() => new(_silo.ConvertAsync());
     }

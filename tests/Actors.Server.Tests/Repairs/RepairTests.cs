@@ -62,7 +62,7 @@ public sealed class RepairTests : IAsyncDisposable
     [Fact(Timeout = Hang.AfterMs)]
     public async Task Gaps_from_an_earlier_format_are_filled_and_a_lone_vote_is_not_copied()
     {
-        await _nodes.StartInFormatAsync(FormatRange.Third);
+        await _nodes.StartInFormatAsync(FormatRange.V14);
         var (gap, lone, value) = (new RegisterKey("gap"), new RegisterKey("lone"), Value());
         await SendAsync(gap, new Accept(Ballot.Owner, value), "n1", "n2");
         await SendAsync(lone, new Accept(Ballot.Owner, value), "n1");

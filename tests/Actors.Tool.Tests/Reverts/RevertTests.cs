@@ -262,7 +262,7 @@ public sealed class RevertTests : DataTests, IClassFixture<RealDataTests.Applica
     {
         await SetAsync("a=1");
         var good = await BackUpAsync();
-        await RewriteAsync(header => header with { Format = FormatRange.Second });
+        await RewriteAsync(header => header with { Format = FormatRange.V10 });
         await SetAsync("a=");
         await SetAsync("a=2");
 
@@ -350,7 +350,7 @@ public sealed class RevertTests : DataTests, IClassFixture<RealDataTests.Applica
     private async Task<DateTimeOffset> BackUpAsync(IClusterOperator? cluster = null)
     {
         cluster ??= Operator;
-        await Eventually.IsAsync("the format has risen", async () => (await cluster.GetStatusAsync(End)).Format >= FormatRange.Third);
+        await Eventually.IsAsync("the format has risen", async () => (await cluster.GetStatusAsync(End)).Format >= FormatRange.V14);
         return (await cluster.BackUpToFileAsync(Path.Combine(Backups, $"backup-{DateTime.UtcNow.Ticks}"), null, End)).TakenAt;
     }
 

@@ -62,7 +62,7 @@ internal sealed class NodeSet : SiloHosts
                 })
             );
             if (node == Nodes.Keys.Last())
-                host.Services.GetRequiredService<MembershipHost>().Formats = new(FormatRange.First, format);
+                host.Services.GetRequiredService<MembershipHost>().Formats = new(FormatRange.V3, format);
             return host;
         });
 

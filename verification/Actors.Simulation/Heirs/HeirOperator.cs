@@ -93,7 +93,7 @@ internal sealed class HeirOperator(HeirWorld world, SeededRandom random)
     private ClusterConfiguration? NextStep() =>
         Latest.Members is { Remaining: { } remaining } members ? Latest.With(members, remaining)
         : Latest.Members?.PlannedZones is not null ? Latest.NextZone()
-        : Latest.Format < FormatRange.Second ? Latest.In(FormatRange.Second)
+        : Latest.Format < FormatRange.V10 ? Latest.In(FormatRange.V10)
         : null;
 
     private void Replace(HeirNode lost, bool errs)

@@ -21,7 +21,7 @@ internal sealed class RepairCluster
         _random = random;
         var (nodes, acceptors) = random.Pick<(int, int)>([(3, 3), (3, 3), (3, 3), (4, 3), (5, 5), (6, 3)]);
         var zones = Enumerable.Range(1, nodes).ToDictionary(node => $"n{node}", node => $"z{node % 3}");
-        Layout = new(zones.Keys, acceptors, epoch: 1, FormatRange.Fourth, zones: nodes == 6 ? zones : null, colocates: random.Chance(0.5));
+        Layout = new(zones.Keys, acceptors, epoch: 1, FormatRange.V15, zones: nodes == 6 ? zones : null, colocates: random.Chance(0.5));
         Nodes = [.. Layout.Nodes.Select(NewNode)];
     }
 

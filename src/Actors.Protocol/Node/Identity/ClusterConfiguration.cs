@@ -24,7 +24,7 @@ namespace Actors.Protocol.Node.Identity;
 internal sealed record ClusterConfiguration(
     long Epoch,
     IReadOnlyDictionary<string, long> Generations,
-    int Format = FormatRange.First,
+    int Format = FormatRange.V3,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ClusterMembers? Members = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ClusterMembers? Before = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool AwaitsZones = false,
@@ -163,7 +163,7 @@ internal sealed record ClusterConfiguration(
     {
         var successions = (Members?.Acceptors.Keys ?? [StoreIds.Clustering]).Select(store => SuccessionOf(store, first)).ToList();
         // The nodes may have added the registers after a move to zones was planned, and these may have heirs where the clustering has none.
-        if (Format >= FormatRange.Second && Members?.Acceptors.ContainsKey(StoreIds.Registers) == false)
+        if (Format >= FormatRange.V10 && Members?.Acceptors.ContainsKey(StoreIds.Registers) == false)
             successions.Add(SuccessionOf(StoreIds.Registers, AssumedLayout(first.Nodes)));
         return [.. LayoutOf(StoreIds.Clustering, first).Nodes.Where(node => successions.Any(kind => kind?.Inherits(node) == true))];
     }
@@ -211,7 +211,7 @@ internal sealed record ClusterConfiguration(
     private ClusterConfiguration Next() => this with { Epoch = Epoch + 1, Before = null };
 
     private bool ColocatesAfter(ClusterMembers members) =>
-        Colocates || (Format >= FormatRange.Fourth && members.Acceptors.GetValueOrDefault(StoreIds.Registers) == members.Nodes.Count);
+        Colocates || (Format >= FormatRange.V15 && members.Acceptors.GetValueOrDefault(StoreIds.Registers) == members.Nodes.Count);
 
     private ClusterLayout LayoutOf(string store, ClusterLayout first, ClusterMembers? members, long epoch) =>
         new(

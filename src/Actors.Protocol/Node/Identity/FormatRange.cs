@@ -6,22 +6,22 @@ namespace Actors.Protocol.Node.Identity;
 /// <param name="Max">The last format. The cluster moves to it as soon as all its nodes and guests read it.</param>
 internal sealed record FormatRange(int Min, int Max)
 {
-    /// <summary>The format in which every cluster is set up: 3.</summary>
-    public const int First = 3;
+    /// <summary>The format in which every cluster is set up.</summary>
+    public const int V3 = 3;
 
     /// <summary>The format of 0.5, in which no silo of 0.3 or 0.4 takes part any more. Those know none of what it adds, such as lists,
     /// owners of slots, purges and zones. No release has run in formats 4 to 9.</summary>
-    public const int Second = 10;
+    public const int V10 = 10;
 
     /// <summary>The format of 0.6, in which no silo of 0.5 takes part any more. It adds declarations of silos, servers, notes of changes,
     /// lineages of states, incremental backups and feeds. No release has run in formats 11 to 13.</summary>
-    public const int Third = 14;
+    public const int V14 = 14;
 
     /// <summary>The format of 0.7 and 0.8. Everything that 0.6 cannot read waits for it.</summary>
-    public const int Fourth = 15;
+    public const int V15 = 15;
 
     /// <summary>The format of 0.9. It stores each reminder as a row of its own.</summary>
-    public const int Fifth = 16;
+    public const int V16 = 16;
 
     /// <summary>What to do about a running silo of 0.4 or earlier. Its program, stores and backups work with this release.</summary>
     public const string UpgradeSteps =
@@ -29,10 +29,10 @@ internal sealed record FormatRange(int Min, int Max)
         + "downtime, upgrade all silos one release at a time instead: see docs/compatibility.md.";
 
     /// <summary>The formats that this build reads. docs/compatibility.md describes each format.</summary>
-    public static FormatRange Present { get; } = new(First, Fifth);
+    public static FormatRange Present { get; } = new(V3, V16);
 
     /// <summary>The previous release, and the latest format that it reads.</summary>
-    public static (string Name, int Format) LastRelease { get; } = ("0.8", Fourth);
+    public static (string Name, int Format) LastRelease { get; } = ("0.8", V15);
 
     /// <summary>The refusal of a silo of 0.4 or earlier.</summary>
     public static string TooOld(string silo) =>

@@ -12,7 +12,7 @@ namespace Actors.Protocol.Node.Identity;
 /// <param name="Epoch">See <see cref="ClusterLayout.Epoch"/>.</param>
 /// <param name="Format">The format of that epoch; null for the first format.</param>
 /// <param name="Zones">See <see cref="ClusterLayout.Zones"/>. Null if there are none.</param>
-/// <param name="Remaining">See <see cref="QuorumSystem.Remaining"/>. Null before format <see cref="FormatRange.Second"/>.</param>
+/// <param name="Remaining">See <see cref="QuorumSystem.Remaining"/>. Null before format <see cref="FormatRange.V10"/>.</param>
 /// <param name="Colocates">See <see cref="ClusterLayout.Colocates"/>.</param>
 internal sealed record StoreOwner(
     string Node,
@@ -38,7 +38,7 @@ internal sealed record StoreOwner(
     /// <exception cref="StoreException">The store cannot be read or written.</exception>
     public static string? Claim(IRegisterStore store, string node, ClusterLayout layout)
     {
-        var format = layout.Format > FormatRange.First ? layout.Format : (int?)null;
+        var format = layout.Format > FormatRange.V3 ? layout.Format : (int?)null;
         var owner = new StoreOwner(
             node,
             layout.Nodes,
@@ -46,7 +46,7 @@ internal sealed record StoreOwner(
             layout.Epoch,
             format,
             layout.Zones.Count > 0 ? layout.Zones : null,
-            format >= FormatRange.Second ? layout.Quorums.Remaining : null,
+            format >= FormatRange.V10 ? layout.Quorums.Remaining : null,
             layout.Colocates
         );
         var bound = Of(store.Read);
@@ -58,7 +58,7 @@ internal sealed record StoreOwner(
             store.Note(NodeKeys.Owner, AcceptorState.Initial with { Chosen = owner.ToProposal() });
         else if (owner.Conflict(bound) is { } conflict)
             return conflict;
-        if (layout.Format >= FormatRange.Fourth)
+        if (layout.Format >= FormatRange.V15)
             store.UseRows();
         return null;
     }
@@ -68,7 +68,7 @@ internal sealed record StoreOwner(
     public static StoreOwner? Of(Func<RegisterKey, AcceptorState> read) => OwnRecord.In(read(NodeKeys.Owner), NodeJson.Default.StoreOwner);
 
     /// <summary>The layout in which the store votes.</summary>
-    public ClusterLayout ToLayout() => new(Nodes, Acceptors, Epoch, Format ?? FormatRange.First, Remaining, Zones, Colocates);
+    public ClusterLayout ToLayout() => new(Nodes, Acceptors, Epoch, Format ?? FormatRange.V3, Remaining, Zones, Colocates);
 
     private Proposal ToProposal() => OwnRecord.ToProposal(NodeKeys.Owner, this, NodeJson.Default.StoreOwner, ContentType);
 

@@ -17,7 +17,7 @@ internal sealed record RangeRequest(RangeKind Kind, string Prefix, RegisterKey? 
     public IReadOnlyList<string> Logs { get; init; } = [];
 
     /// <summary>The key with which the range ends; null for the end of the prefix. For <see cref="RangeKind.Rows"/> from
-    /// <see cref="FormatRange.Fourth"/> on. For <see cref="RangeKind.Heads"/> from <see cref="FormatRange.Fifth"/> on: there it lies
+    /// <see cref="FormatRange.V15"/> on. For <see cref="RangeKind.Heads"/> from <see cref="FormatRange.V16"/> on: there it lies
     /// between two logs, and is the <see cref="StorePage.Upto"/> of the last page.</summary>
     public RegisterKey? Last { get; init; }
 
@@ -33,10 +33,10 @@ internal sealed record RangeRequest(RangeKind Kind, string Prefix, RegisterKey? 
     public static RangeRequest HeadsOf(IReadOnlyList<string> logs) =>
         new(RangeKind.NamedHeads, KeySpace.Log, null, logs.Count) { Logs = logs };
 
-    /// <summary>The error for a cluster that has not reached <see cref="FormatRange.Second"/>.</summary>
+    /// <summary>The error for a cluster that has not reached <see cref="FormatRange.V10"/>.</summary>
     public static NotSupportedException TooEarly(int format) =>
         new(
-            $"Lists need format {FormatRange.Second}, and the cluster still works in format {format}. Finish the upgrade of all nodes and "
+            $"Lists need format {FormatRange.V10}, and the cluster still works in format {format}. Finish the upgrade of all nodes and "
                 + "guests: 'actors status' names what it waits for."
         );
 
@@ -64,10 +64,10 @@ internal enum RangeKind
     /// read for the page.</summary>
     Outlines,
 
-    /// <summary>The <see cref="Heads"/> of <see cref="RangeRequest.Logs"/>. From <see cref="FormatRange.Third"/> on.</summary>
+    /// <summary>The <see cref="Heads"/> of <see cref="RangeRequest.Logs"/>. From <see cref="FormatRange.V14"/> on.</summary>
     NamedHeads,
 
     /// <summary>Keys without values, which divide the range into about <see cref="RangeRequest.RowsMax"/> parts of similar size on the
-    /// disk. From <see cref="FormatRange.Fourth"/> on.</summary>
+    /// disk. From <see cref="FormatRange.V15"/> on.</summary>
     Splits,
 }

@@ -28,7 +28,7 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
             fast = peers.IsFastRoundBest(operation, static (peer, now) => peer.Distance(now), now);
         // Acceptors of an earlier format would let an owner's value replace a fast vote.
         var asOwner =
-            owned is not null && !(fast && owned.IsShared) && peers.Layout is { Format: >= FormatRange.Second, Quorums.AllowsOwners: true };
+            owned is not null && !(fast && owned.IsShared) && peers.Layout is { Format: >= FormatRange.V10, Quorums.AllowsOwners: true };
         if (asOwner)
             operation.Rounds = 0;
         Apply(operation, asOwner ? operation.Proposer.BeginAsOwner() : operation.Proposer.Begin(fast), toldBy: null, now);
@@ -192,7 +192,7 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
     /// <summary>Logs are read in bulk, so a slot travels once. Null if all acceptors are to send the value.</summary>
     private DigestRead? BeginDigests(Operation operation, TimeSpan now)
     {
-        if (peers.Layout.Format < FormatRange.Fifth || KeySpace.KindOfAny(operation.Key) != KeyKind.System)
+        if (peers.Layout.Format < FormatRange.V16 || KeySpace.KindOfAny(operation.Key) != KeyKind.System)
             return null;
         (operation.Digests ??= new(operation.Acceptors.Length)).Begin(peers.Quickest(operation, static _ => true, now) ?? 0);
         return operation.Digests;

@@ -39,7 +39,7 @@ public sealed class ClusterConfigurationTests
     public void One_that_was_written_before_there_were_formats_has_the_first()
     {
         var written = new RegisterValue("""{"epoch":1,"generations":{"n3":1}}"""u8.ToArray(), "");
-        Assert.Equal(FormatRange.First, ClusterConfiguration.Decode(written).Format);
+        Assert.Equal(FormatRange.V3, ClusterConfiguration.Decode(written).Format);
     }
 
     [Fact]

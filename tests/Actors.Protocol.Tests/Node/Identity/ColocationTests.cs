@@ -33,9 +33,9 @@ public sealed class ColocationTests
         );
 
     [Theory]
-    [InlineData(3, FormatRange.Fourth, true)]
-    [InlineData(3, FormatRange.Third, false)]
-    [InlineData(4, FormatRange.Fourth, false)]
+    [InlineData(3, FormatRange.V15, true)]
+    [InlineData(3, FormatRange.V14, false)]
+    [InlineData(4, FormatRange.V15, false)]
     public void A_growing_cluster_colocates_if_all_its_nodes_were_acceptors(int nodes, int format, bool colocates)
     {
         var first = new ClusterLayout(Twelve[..nodes], 3);
@@ -59,7 +59,7 @@ public sealed class ColocationTests
         if (hasVoted)
             store.Write([new(new SlotKey(Cart, 0).Key, AcceptorState.Initial with { Chosen = Given.Proposal() })], durable: true);
 
-        var refusal = StoreOwner.Claim(store, "n1", new ClusterLayout(Twelve, 3, epoch: 1, FormatRange.Fourth, colocates: true));
+        var refusal = StoreOwner.Claim(store, "n1", new ClusterLayout(Twelve, 3, epoch: 1, FormatRange.V15, colocates: true));
 
         Assert.Equal((hasVoted, !hasVoted), (refusal is not null, StoreOwner.Of(store.Read)!.ToLayout().Colocates));
     }

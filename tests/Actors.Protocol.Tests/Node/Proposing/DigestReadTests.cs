@@ -16,8 +16,8 @@ public sealed class DigestReadTests
         Decision = AcceptorState.Initial with { Chosen = Large };
 
     [Theory]
-    [InlineData(FormatRange.Fourth, 3)]
-    [InlineData(FormatRange.Fifth, 1)]
+    [InlineData(FormatRange.V15, 3)]
+    [InlineData(FormatRange.V16, 1)]
     public void A_slot_that_is_stored_as_votes_comes_from_one_node_and_its_hints_have_no_value(int format, int copies) =>
         Assert.Equal((Large, copies, 0), Read([FastVote, FastVote, FastVote], format: format));
 
@@ -72,7 +72,7 @@ public sealed class DigestReadTests
     private static (Proposal? Value, int Fetched, int Sent) Read(
         AcceptorState[] states,
         Trouble trouble = Trouble.None,
-        int format = FormatRange.Fifth
+        int format = FormatRange.V16
     )
     {
         var layout = new ClusterLayout(["n1", "n2", "n3"], 3, epoch: 1, format);

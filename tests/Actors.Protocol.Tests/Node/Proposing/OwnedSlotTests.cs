@@ -151,9 +151,9 @@ public sealed class OwnedSlotTests
     }
 
     [Theory]
-    [InlineData(3, FormatRange.First)]
-    [InlineData(5, FormatRange.Second)]
-    [InlineData(1, FormatRange.Second)]
+    [InlineData(3, FormatRange.V3)]
+    [InlineData(5, FormatRange.V10)]
+    [InlineData(1, FormatRange.V10)]
     public void Slots_have_no_owners_in_earlier_formats_or_with_other_quorums(int acceptors, int format)
     {
         var nodes = new Nodes(acceptors, format);
@@ -205,7 +205,7 @@ public sealed class OwnedSlotTests
         private readonly List<Batch> _late = [];
         private long _next;
 
-        public Nodes(int acceptors = 3, int format = FormatRange.Second, string proposer = "n1")
+        public Nodes(int acceptors = 3, int format = FormatRange.V10, string proposer = "n1")
         {
             var layout = new ClusterLayout(Enumerable.Range(1, acceptors).Select(number => $"n{number}"), acceptors, format: format);
             Engine = new ProposerEngine(layout, new ProposerIds(proposer, 1, new Random(1)), new ProposerOptions(), new Random(1));

@@ -21,7 +21,7 @@ public sealed class ListHistoryTests
     public async Task Lists_keep_their_promise_from_the_format_before_through_a_kill_an_added_and_a_removed_node()
     {
         await using var nodes = new NodeSet();
-        await nodes.StartAsync(node => Build(nodes, node, node == "n3" ? FormatRange.First : FormatRange.Present.Max));
+        await nodes.StartAsync(node => Build(nodes, node, node == "n3" ? FormatRange.V3 : FormatRange.Present.Max));
         await nodes.StartGuestAsync("guest");
         var (guest, cluster) = (nodes.Services("guest"), nodes.Services("n1").GetRequiredService<IClusterOperator>());
         await WriteAsync(guest, "early", new(new()), "1");
@@ -30,9 +30,9 @@ public sealed class ListHistoryTests
         await nodes.StopAsync("n3");
         await WriteAsync(guest, "missed-by-n3", new(new()), "1");
         // In a later format, the repair would fill the gap at any moment.
-        await nodes.StartAsync("n3", Build(nodes, "n3", FormatRange.Third));
+        await nodes.StartAsync("n3", Build(nodes, "n3", FormatRange.V14));
         await Eventually.IsAsync("all list", () =>
-            Task.FromResult(nodes.Nodes.Keys.All(node => ((ILogRegisters)Host(node)).Format >= FormatRange.Second))
+            Task.FromResult(nodes.Nodes.Keys.All(node => ((ILogRegisters)Host(node)).Format >= FormatRange.V10))
         );
 
         Assert.Contains("missed-by-n3 is listed as absent", ProblemOfOwnStore(Host("n3")), StringComparison.Ordinal);
@@ -83,7 +83,7 @@ public sealed class ListHistoryTests
                 })
             )
         );
-        host.Services.GetRequiredService<MembershipHost>().Formats = new(FormatRange.First, format ?? FormatRange.Present.Max);
+        host.Services.GetRequiredService<MembershipHost>().Formats = new(FormatRange.V3, format ?? FormatRange.Present.Max);
         host.Services.GetRequiredService<MembershipHost>().Clients.Patience = TimeSpan.Zero;
         return host;
     }

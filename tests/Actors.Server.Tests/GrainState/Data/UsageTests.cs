@@ -45,7 +45,7 @@ public sealed class UsageTests
         Assert.InRange(groups.Count, 1000, 1001);
     }
 
-    [Theory, InlineData(FormatRange.Third), InlineData(FormatRange.Fourth)]
+    [Theory, InlineData(FormatRange.V14), InlineData(FormatRange.V15)]
     public async Task A_large_store_gets_an_estimate_and_then_the_count_that_has_begun_with_it(int format)
     {
         const int Carts = 30_000;
@@ -116,12 +116,12 @@ public sealed class UsageTests
     private static KeyValuePair<RegisterKey, AcceptorState> Row(RegisterKey key, int bytes) =>
         new(key, AcceptorState.Initial with { Chosen = new(ProposalId.New(), StateRecord.Whole(RandomNumberGenerator.GetBytes(bytes))!) });
 
-    private sealed class OneStore(IRegisterStore store, int format = FormatRange.Fourth) : ILogRegisters
+    private sealed class OneStore(IRegisterStore store, int format = FormatRange.V15) : ILogRegisters
     {
         int ILogRegisters.Format => format;
 
         Task<StorePage> ILogRegisters.ReadRangeAsync(RangeRequest request, CancellationToken cancellationToken) =>
-            format < FormatRange.Fourth && request is { Kind: RangeKind.Splits } or { Last: not null }
+            format < FormatRange.V15 && request is { Kind: RangeKind.Splits } or { Last: not null }
                 ? throw new InvalidDataException("A node of 0.6 cannot read this request.")
                 : Task.FromResult(new StoreRange(store, RangeCodec.Decode(RangeCodec.Encode(request))).Read());
 

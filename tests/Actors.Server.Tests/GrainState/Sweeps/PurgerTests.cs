@@ -29,7 +29,7 @@ public sealed class PurgerTests : IAsyncDisposable
     [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task A_name_goes_once_all_nodes_can_purge_unless_a_guest_moves_its_storage()
     {
-        await _nodes.StartInFormatAsync(FormatRange.First);
+        await _nodes.StartInFormatAsync(FormatRange.V3);
         await _nodes.StartGuestAsync("guest", silo =>
             silo.AddWriteOnceGrainStorage("old").AddWriteOnceGrainStorage(Moving, options => options.MoveFrom = "old")
         );
@@ -63,7 +63,7 @@ public sealed class PurgerTests : IAsyncDisposable
     [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task With_guests_only_the_names_of_grains_that_a_running_silo_has_go()
     {
-        await _nodes.StartInFormatAsync(FormatRange.First);
+        await _nodes.StartInFormatAsync(FormatRange.V3);
         await _nodes.StartGuestAsync("guest");
         string[] logs = [LogOf("swept"), LogOf("retired")];
         foreach (var log in logs)
@@ -98,7 +98,7 @@ public sealed class PurgerTests : IAsyncDisposable
     [Fact(Timeout = Hang.AfterMs)]
     public async Task Purges_leave_only_their_own_states_in_doubt()
     {
-        await _nodes.StartInFormatAsync(FormatRange.Fourth);
+        await _nodes.StartInFormatAsync(FormatRange.V15);
         var hashed = new string('x', GrainLogNames.LengthMax);
         await ClearedAsync("n1", hashed);
         await SweepUntilGoneAsync((await ClearedAsync("n1", "ada")).Log);
@@ -113,7 +113,7 @@ public sealed class PurgerTests : IAsyncDisposable
     [InlineData(true)]
     public async Task A_purge_in_an_earlier_format_leaves_all_states_in_doubt(bool isOfEarlierRelease)
     {
-        await _nodes.StartInFormatAsync(FormatRange.Third);
+        await _nodes.StartInFormatAsync(FormatRange.V14);
         if (isOfEarlierRelease)
             await Get<GrainLogs>().Of(PurgeList.Log).DecideAsync(0, PurgeList.Empty);
         else
@@ -129,14 +129,14 @@ public sealed class PurgerTests : IAsyncDisposable
     [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task A_state_that_was_erased_after_a_backup_is_in_doubt_after_the_restore()
     {
-        await _nodes.StartInFormatAsync(FormatRange.Fourth);
+        await _nodes.StartInFormatAsync(FormatRange.V15);
         await SweepUntilGoneAsync((await ClearedAsync("n1", "bo")).Log);
         using var backup = new MemoryStream();
         await Get<IClusterOperator>().BackUpAsync(backup, cancellationToken: End);
         await ClearedAsync("n1", "ada");
         await Task.WhenAll(_up.Select(_nodes.KillAsync));
         _nodes.Forget();
-        await _nodes.StartInFormatAsync(FormatRange.Fourth);
+        await _nodes.StartInFormatAsync(FormatRange.V15);
 
         backup.Position = 0;
         await Get<IClusterOperator>().RestoreAsync(backup, null, End);

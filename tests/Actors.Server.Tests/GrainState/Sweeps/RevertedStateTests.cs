@@ -27,7 +27,7 @@ public sealed class RevertedStateTests
         );
         var services = nodes.Services("n1");
         var cluster = services.GetRequiredService<IClusterOperator>();
-        await Eventually.IsAsync("the format has risen", async () => (await cluster.GetStatusAsync(End)).Format >= FormatRange.Third);
+        await Eventually.IsAsync("the format has risen", async () => (await cluster.GetStatusAsync(End)).Format >= FormatRange.V14);
         var good = (await cluster.BackUpToFileAsync(backup, null, End)).TakenAt;
         foreach (var key in (string[])["erased", "kept"])
             await (await ActivateAsync(key)).WriteAsync(key);
