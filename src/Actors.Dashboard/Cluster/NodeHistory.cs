@@ -50,7 +50,7 @@ public sealed class NodeHistory(string name)
     internal void Overrule(ClusterStatus status)
     {
         var known = status.Nodes.FirstOrDefault(node => node.Name == name);
-        if (known?.Problem is { } problem && (known.State == NodeState.Refusing || Latest.Figures is null))
+        if (known?.Cause is { } problem && (known.State == NodeState.Refusing || Latest.Figures is null))
             (Latest, _isRefusing) = (Latest with { Problem = problem }, known.State == NodeState.Refusing);
     }
 
