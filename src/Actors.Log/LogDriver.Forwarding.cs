@@ -156,7 +156,7 @@ internal sealed partial class LogDriver
     private async Task ForwardAsync(LogPeer.Candidate node, SlotBatch batch)
     {
         await Detached.FromCaller();
-        using (_time.CreateTimer(_ => OnLate(batch), null, _peer.Patience, Timeout.InfiniteTimeSpan))
+        using (_time.CreateTimer(_ => OnLate(batch), null, _peer.AnswerTimeout, Timeout.InfiniteTimeSpan))
             if (await _peer.AppendAsync(node, Next, batch, _stopping.Token).ConfigureAwait(false) is { } decided)
                 await LearnAsync(decided, batch).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         lock (_lock)

@@ -24,13 +24,13 @@ internal sealed class LogPeer(LogSlots slots, LogRole role, TimeProvider time)
     private const int CandidatesMax = 3;
 
     private static readonly TimeSpan SilenceLasts = TimeSpan.FromSeconds(5),
-        PatienceMin = TimeSpan.FromMilliseconds(100),
-        PatienceMax = TimeSpan.FromSeconds(1);
+        TimeoutMin = TimeSpan.FromMilliseconds(100),
+        TimeoutMax = TimeSpan.FromSeconds(1);
 
     private readonly long _writer = Random.Shared.NextInt64();
     private volatile Ranking? _ranking;
     private long _othersAt = Never;
-    private long _patience = TimeSpan.FromMilliseconds(250).Ticks;
+    private long _timeout = TimeSpan.FromMilliseconds(250).Ticks;
 
     private static long Never => long.MinValue;
 
@@ -38,7 +38,7 @@ internal sealed class LogPeer(LogSlots slots, LogRole role, TimeProvider time)
     public bool HasOthers => IsWithin(Volatile.Read(ref _othersAt), WritersLast);
 
     /// <summary>How long to wait for a node before the writer proposes by itself. Follows the time that the answers take.</summary>
-    public TimeSpan Patience => TimeSpan.FromTicks(Volatile.Read(ref _patience));
+    public TimeSpan AnswerTimeout => TimeSpan.FromTicks(Volatile.Read(ref _timeout));
 
     /// <summary>The nodes that a log's writers ask, in order.</summary>
     public static IEnumerable<string> Rank(string log, IEnumerable<string> nodes) =>
@@ -74,8 +74,8 @@ internal sealed class LogPeer(LogSlots slots, LogRole role, TimeProvider time)
             call?.Ignore();
             if (call is not null && await call.WaitAsync(CallMax, time, cancellationToken).ConfigureAwait(false) is { } decided)
             {
-                var wanted = Math.Max(4 * time.GetElapsedTime(started).Ticks, Patience.Ticks * 9 / 10);
-                Volatile.Write(ref _patience, Math.Clamp(wanted, PatienceMin.Ticks, PatienceMax.Ticks));
+                var wanted = Math.Max(4 * time.GetElapsedTime(started).Ticks, AnswerTimeout.Ticks * 9 / 10);
+                Volatile.Write(ref _timeout, Math.Clamp(wanted, TimeoutMin.Ticks, TimeoutMax.Ticks));
                 if (!decided.IsAlone)
                     OnOthers();
                 return decided;
@@ -97,7 +97,7 @@ internal sealed class LogPeer(LogSlots slots, LogRole role, TimeProvider time)
         if (Choose() is { } node)
         {
             var asked = AppendAsync(node, known, SlotBatch.Empty, cancellationToken);
-            await ((Task)asked).WaitAsync(Patience, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await ((Task)asked).WaitAsync(AnswerTimeout, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (asked.IsCompleted && await asked.ConfigureAwait(false) is { } decided)
                 return Math.Max(known, decided.End);
         }

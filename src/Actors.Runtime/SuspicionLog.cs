@@ -11,7 +11,7 @@ namespace Actors.Runtime;
 internal sealed class SuspicionLog(string node, Func<string, Task<bool>> votes, ILogger logger, TimeProvider time) : IDisposable
 {
     /// <summary>How long a node has to be skipped before the log says so.</summary>
-    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan LogAfter = TimeSpan.FromSeconds(10);
 
     /// <summary>How long the nodes may take to start one after the other.</summary>
     public static readonly TimeSpan StartTime = TimeSpan.FromMinutes(1);
@@ -57,7 +57,7 @@ internal sealed class SuspicionLog(string node, Func<string, Task<bool>> votes, 
     {
         await Detached.FromCaller();
         var start = StartTime - time.GetElapsedTime(_began);
-        var pause = start > Patience ? start : Patience;
+        var pause = start > LogAfter ? start : LogAfter;
         while (true)
         {
             await Task.Delay(pause, time, skipped.IsOver.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -67,7 +67,7 @@ internal sealed class SuspicionLog(string node, Func<string, Task<bool>> votes, 
                 OnTrusted(other);
             else
                 Tell(other, skipped);
-            pause = Patience;
+            pause = LogAfter;
         }
     }
 

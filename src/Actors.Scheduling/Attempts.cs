@@ -60,7 +60,7 @@ internal sealed class Attempts(string name, Func<ScheduleOptions> present, JobCa
 
     private async Task<HeldLock?> HoldAsync(Occurrence seen, CancellationToken cancellationToken)
     {
-        await Task.Delay(seen.PatienceOf(store.Nodes.Own, Options.RetryDelay, Options.Lease), store.Time, cancellationToken);
+        await Task.Delay(seen.DelayOf(store.Nodes.Own, Options.RetryDelay, Options.Lease), store.Time, cancellationToken);
         var lockName = Options.MayOverlap ? $"{name}/{Times.ToUtc(seen.Planned):O}" : name;
         // The attempt under way may have the lock of the other kind, because its silo has or had another MayOverlap.
         if (seen.State == OccurrenceState.Running)

@@ -19,7 +19,7 @@ internal sealed class NodeTime
         _time = store.Time;
         // An answer counts from its arrival, so a delay makes nothing early. The one before serves meanwhile.
         _latest = new(
-            async () => ((await clocks.ReadAsync(silos.Current.Silos, patience: Interval)).Earliest, _time.GetTimestamp()),
+            async () => ((await clocks.ReadAsync(silos.Current.Silos, timeout: Interval)).Earliest, _time.GetTimestamp()),
             Interval,
             pace,
             staleMax: 2 * ScheduleStore.LookAgain

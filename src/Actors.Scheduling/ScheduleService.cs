@@ -87,9 +87,8 @@ internal sealed partial class ScheduleService(
                     LogOutvoted(_logger, job.Name, calendar.Id, tooFew!.Value, all.Count);
                     outvotedAt = null;
                 }
-                var patience =
-                    node.NextAfter(seen, now) - now is { } left && left < ScheduleStore.LookAgain ? left : ScheduleStore.LookAgain;
-                await store.Time.PauseUntilAsync(store.Time.After(lookedAt, patience), changed, stopping);
+                var delay = node.NextAfter(seen, now) - now is { } left && left < ScheduleStore.LookAgain ? left : ScheduleStore.LookAgain;
+                await store.Time.PauseUntilAsync(store.Time.After(lookedAt, delay), changed, stopping);
             }
             catch (RegisterException)
             {

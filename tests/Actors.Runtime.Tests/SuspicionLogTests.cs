@@ -46,7 +46,7 @@ public sealed class SuspicionLogTests : IDisposable
     {
         while (_lines.All.Count < count)
         {
-            _time.Advance(SuspicionLog.Patience);
+            _time.Advance(SuspicionLog.LogAfter);
             await Task.Delay(1, TestContext.Current.CancellationToken);
         }
         return [.. _lines.All.Select(line => $"{line.Level}: {line.Text.Split('.')[0].Split(" and continues")[0]}")];

@@ -53,7 +53,7 @@ internal sealed class RelayNodes(Func<long, Task<RelayNode?>> greet, TimeProvide
         {
             var greeting = greet(route);
             greeting.Ignore();
-            return await greeting.WaitForAnswerAsync(RelaySession.Patience, time).ConfigureAwait(false);
+            return await greeting.WaitForAnswerAsync(RelaySession.AnswerTimeout, time).ConfigureAwait(false);
         }
         catch (Exception)
         {

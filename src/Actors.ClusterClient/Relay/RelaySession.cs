@@ -8,7 +8,7 @@ namespace Actors.ClusterClient.Relay;
 internal sealed class RelaySession(Func<RelayRequest, Task<RelayAnswer>> ask, TimeProvider time)
 {
     /// <summary>How late an answer may be. With <see cref="RelayRequest.Hold"/>, this leaves time to object to new rules.</summary>
-    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(1);
 
     private readonly Lock _lock = new();
     private readonly Guid _id = Guid.NewGuid();
@@ -72,7 +72,7 @@ internal sealed class RelaySession(Func<RelayRequest, Task<RelayAnswer>> ask, Ti
     private Task<RelayAnswer> Ask(RelayRequest request, CancellationToken cancellationToken)
     {
         var call = ask(request);
-        var answer = call.WaitAsync(request.Number == 0 ? Patience : RelayRequest.Hold + Patience, time, cancellationToken);
+        var answer = call.WaitAsync(request.Number == 0 ? AnswerTimeout : RelayRequest.Hold + AnswerTimeout, time, cancellationToken);
         // They may fail after the session has ended.
         Task.WhenAll(call, answer).Ignore();
         return answer;

@@ -45,7 +45,7 @@ internal static class Editing
 
     /// <summary>A visitor that leaves does not end the change, so the audit log has its outcome.</summary>
     private static Task<(T? Answer, string? Problem)> ChangeAsync<T>(Visit visit, Func<CancellationToken, Task<T>> change) =>
-        visit.Sources.AskAsync(change, Sources.LongPatience, CancellationToken.None);
+        visit.Sources.AskAsync(change, Sources.LongTimeout, CancellationToken.None);
 
     private static Edit EditOf(StateChangeResult result)
     {

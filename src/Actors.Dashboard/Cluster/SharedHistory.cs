@@ -16,7 +16,7 @@ internal sealed class SharedHistory(TimeProvider time)
     /// <param name="figures">Asks the nodes.</param>
     /// <param name="silos">Asks nodes and guests for the application's work.</param>
     /// <param name="show">Nothing changes the history meanwhile.</param>
-    /// <param name="cancellationToken">The visitor's patience.</param>
+    /// <param name="cancellationToken">Ends the wait of the visitor.</param>
     public async Task<T> ShowAsync<T>(
         IClusterFigures figures,
         ISiloFigures silos,

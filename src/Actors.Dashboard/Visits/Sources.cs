@@ -19,10 +19,10 @@ namespace Actors.Dashboard.Visits;
 internal sealed class Sources
 {
     /// <summary>How long a page that refreshes itself waits for the cluster.</summary>
-    public static readonly TimeSpan ShortPatience = TimeSpan.FromSeconds(3);
+    public static readonly TimeSpan ShortTimeout = TimeSpan.FromSeconds(3);
 
     /// <summary>How long a list, a read or a write of stored data may take.</summary>
-    public static readonly TimeSpan LongPatience = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan LongTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>How long a page waits for a read of millions of rows.</summary>
     public static readonly TimeSpan ScanTimeout = TimeSpan.FromSeconds(90);
@@ -42,13 +42,13 @@ internal sealed class Sources
         _application.ApplicationStarted.Register(() => KeepHourAsync().Ignore());
         Status = new(
             () =>
-                AskAsync(ended => services.GetRequiredService<IClusterOperator>().GetStatusAsync(ended), LongPatience, default, advice: ""),
+                AskAsync(ended => services.GetRequiredService<IClusterOperator>().GetStatusAsync(ended), LongTimeout, default, advice: ""),
             TimeSpan.Zero,
             Time,
-            staleMax: LongPatience * 1.5
+            staleMax: LongTimeout * 1.5
         );
         Feeds = new(
-            () => AskAsync(ended => services.GetRequiredService<IStateFeeds>().ListAsync(ended), ShortPatience, default),
+            () => AskAsync(ended => services.GetRequiredService<IStateFeeds>().ListAsync(ended), ShortTimeout, default),
             TimeSpan.Zero,
             Time,
             staleMax: TimeSpan.FromSeconds(10)
@@ -88,12 +88,12 @@ internal sealed class Sources
     /// <summary>Asks the cluster for something. If there is no answer, says why.</summary>
     public async Task<(T? Answer, string? Problem)> AskAsync<T>(
         Func<CancellationToken, Task<T>> ask,
-        TimeSpan patience,
+        TimeSpan timeout,
         CancellationToken aborted,
         string advice = Advice
     )
     {
-        using var late = new CancellationTokenSource(patience, Time);
+        using var late = new CancellationTokenSource(timeout, Time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, aborted);
         try
         {
@@ -112,7 +112,7 @@ internal sealed class Sources
                 default,
                 exception switch
                 {
-                    _ when late.IsCancellationRequested => $"No answer came within {patience.TotalSeconds:0} s. {advice}",
+                    _ when late.IsCancellationRequested => $"No answer came within {timeout.TotalSeconds:0} s. {advice}",
                     RegisterException unsure => unsure.Advising(Advice),
                     OrleansMessageRejectionException or ConnectionFailedException => $"A silo does not answer. {advice}",
                     ArgumentException { ParamName: { } name } => exception.Message.Replace($" (Parameter '{name}')", ""),

@@ -76,11 +76,11 @@ public sealed class Visit
 
     /// <summary>Asks for something that a page shows anew each second.</summary>
     internal Task<(T? Answer, string? Problem)> AskAsync<T>(Func<CancellationToken, Task<T>> ask) =>
-        Sources.AskAsync(ask, Sources.ShortPatience, Context.RequestAborted);
+        Sources.AskAsync(ask, Sources.ShortTimeout, Context.RequestAborted);
 
     /// <summary>Asks for stored data.</summary>
     internal Task<(T? Answer, string? Problem)> ReadAsync<T>(Func<CancellationToken, Task<T>> read) =>
-        Sources.AskAsync(read, Sources.LongPatience, Context.RequestAborted);
+        Sources.AskAsync(read, Sources.LongTimeout, Context.RequestAborted);
 
     /// <summary>Asks for something that takes a read of many rows.</summary>
     internal Task<(T? Answer, string? Problem)> ScanAsync<T>(Func<CancellationToken, Task<T>> scan) =>

@@ -20,7 +20,7 @@ internal sealed class ExpiryWatch(TimeProvider time, double drift = ExpiryWatch.
         StaleMax = 1024;
 
     /// <summary>How long to wait for the outcome of a command before the next one names the item again.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(5);
 
     private readonly Lock _lock = new();
     private readonly Dictionary<string, (long Version, long End)> _ends = [];
@@ -87,7 +87,7 @@ internal sealed class ExpiryWatch(TimeProvider time, double drift = ExpiryWatch.
                     continue;
                 if (item.End <= now)
                     due[key] = item.Version;
-                _looks.Enqueue(key, item.End <= now ? now + Timestamps(Patience) : item.End);
+                _looks.Enqueue(key, item.End <= now ? now + Timestamps(AnswerTimeout) : item.End);
             }
             return due.Count > 0 ? due : null;
         }

@@ -85,9 +85,9 @@ internal sealed class LeaseWatch(TimeProvider time, double drift)
     {
         for (var started = time.GetTimestamp(); TakenBy(name) is { } seen && seen.Grant.Owner != owner; )
         {
-            var (left, patience) = (LeftOf(seen), max - time.GetElapsedTime(started));
-            if (patience < left)
-                left = patience;
+            var (left, waitLeft) = (LeftOf(seen), max - time.GetElapsedTime(started));
+            if (waitLeft < left)
+                left = waitLeft;
             if (left <= TimeSpan.Zero)
                 return;
             await seen.Changed.Task.WaitAsync(left, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -253,9 +253,9 @@ public sealed class LockLeases
 
     internal ValueTask DisposeAsync() => _machine.DisposeAsync();
 
-    private Task<LockAnswer> RenewAsync(string lockName, long token, TimeSpan lease, TimeSpan patience, CancellationToken cancellationToken)
+    private Task<LockAnswer> RenewAsync(string lockName, long token, TimeSpan lease, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        return _turns.RunAsync(SendAsync, isHolder: true, patience, cancellationToken);
+        return _turns.RunAsync(SendAsync, isHolder: true, timeout, cancellationToken);
 
         async Task<LockAnswer> SendAsync()
         {

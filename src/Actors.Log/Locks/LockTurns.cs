@@ -7,8 +7,8 @@ namespace Actors.Log.Locks;
 /// of their arrival. Without this, a renewal would wait behind any number of new callers, and held locks would be lost.
 /// </summary>
 /// <param name="service">The name of the lock service.</param>
-/// <param name="patienceMin">How long each caller waits for its turn at least.</param>
-internal sealed class LockTurns(string service, TimeSpan patienceMin)
+/// <param name="timeoutMin">How long each caller waits for its turn at least.</param>
+internal sealed class LockTurns(string service, TimeSpan timeoutMin)
 {
     /// <summary>One slot that is being decided, and the next one.</summary>
     public const int UnderWayMax = 2 * SlotBatch.CountMax;
@@ -21,12 +21,12 @@ internal sealed class LockTurns(string service, TimeSpan patienceMin)
     /// <summary>Makes a call when its turn has come.</summary>
     /// <param name="call">Sends a command.</param>
     /// <param name="isHolder">Whether it renews or releases a lock.</param>
-    /// <param name="patience">How long the caller waits, if that is longer than the usual time.</param>
+    /// <param name="timeout">How long the caller waits, if that is longer than the usual time.</param>
     /// <exception cref="UnknownOutcomeException">The turn did not come in time.</exception>
-    public async Task<T> RunAsync<T>(Func<Task<T>> call, bool isHolder, TimeSpan patience, CancellationToken cancellationToken)
+    public async Task<T> RunAsync<T>(Func<Task<T>> call, bool isHolder, TimeSpan timeout, CancellationToken cancellationToken)
     {
         if (Enter(isHolder) is { } place)
-            await WaitAsync(place, patience > patienceMin ? patience : patienceMin, cancellationToken).ConfigureAwait(false);
+            await WaitAsync(place, timeout > timeoutMin ? timeout : timeoutMin, cancellationToken).ConfigureAwait(false);
         try
         {
             return await call().ConfigureAwait(false);
@@ -51,9 +51,9 @@ internal sealed class LockTurns(string service, TimeSpan patienceMin)
         }
     }
 
-    private async Task WaitAsync(LinkedListNode<TaskCompletionSource> place, TimeSpan patience, CancellationToken cancellationToken)
+    private async Task WaitAsync(LinkedListNode<TaskCompletionSource> place, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        await place.Value.Task.WaitAsync(patience, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await place.Value.Task.WaitAsync(timeout, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         lock (_lock)
         {
             if (place.List is not { } queue)
@@ -62,7 +62,7 @@ internal sealed class LockTurns(string service, TimeSpan patienceMin)
         }
         cancellationToken.ThrowIfCancellationRequested();
         throw new UnknownOutcomeException(
-            $"Locks '{service}': the call has waited for {patience.TotalSeconds:0} s behind other calls of this process, and was not sent.",
+            $"Locks '{service}': the call has waited for {timeout.TotalSeconds:0} s behind other calls of this process, and was not sent.",
             "The cluster is overloaded, or does not answer. Retry later, or with a longer timeout."
         );
     }

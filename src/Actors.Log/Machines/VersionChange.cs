@@ -11,7 +11,7 @@ namespace Actors.Log.Machines;
 /// <param name="stopping">Ends all that it does.</param>
 internal sealed class VersionChange(LogDriver driver, Func<MachineVersion> present, MachineHost host, CancellationToken stopping)
 {
-    /// <summary>How many times the patience a process asks nothing after an objection. Every question stays in the log.</summary>
+    /// <summary>For how many objection times a process asks nothing after an objection. Every question stays in the log.</summary>
     private const int RestMin = 5;
 
     private readonly Lock _lock = new();
@@ -19,8 +19,6 @@ internal sealed class VersionChange(LogDriver driver, Func<MachineVersion> prese
     private long? _refusedAt;
 
     /// <summary>How long the other processes have to object.</summary>
-    private TimeSpan Patience => host.Options.ObjectionTime;
-
     /// <summary>Brings the version that this process knows, however long it takes. Ends when the machine follows it.</summary>
     public async Task BringAsync()
     {
@@ -29,13 +27,13 @@ internal sealed class VersionChange(LogDriver driver, Func<MachineVersion> prese
             try
             {
                 if (present().Present >= host.VersionAllowed)
-                    await Task.Delay(Patience, host.Time, stopping).ConfigureAwait(false);
+                    await Task.Delay(host.Options.ObjectionTime, host.Time, stopping).ConfigureAwait(false);
                 else if (!await AskOnceAsync().ConfigureAwait(false))
                     await RestAsync().ConfigureAwait(false);
             }
             catch (Exception exception) when (IsPassing(exception))
             {
-                await Task.Delay(Patience / 4, host.Time, stopping).ConfigureAwait(false);
+                await Task.Delay(host.Options.ObjectionTime / 4, host.Time, stopping).ConfigureAwait(false);
             }
     }
 
@@ -56,7 +54,7 @@ internal sealed class VersionChange(LogDriver driver, Func<MachineVersion> prese
     {
         if (present().Asked <= host.Version)
             return;
-        await Task.Delay(Patience * (Random.Shared.NextDouble() / 4), host.Time, stopping).ConfigureAwait(false);
+        await Task.Delay(host.Options.ObjectionTime * (Random.Shared.NextDouble() / 4), host.Time, stopping).ConfigureAwait(false);
         while (present().Asked > host.Version)
             try
             {
@@ -64,7 +62,7 @@ internal sealed class VersionChange(LogDriver driver, Func<MachineVersion> prese
             }
             catch (Exception exception) when (IsPassing(exception))
             {
-                await Task.Delay(Patience / 4, host.Time, stopping).ConfigureAwait(false);
+                await Task.Delay(host.Options.ObjectionTime / 4, host.Time, stopping).ConfigureAwait(false);
             }
     }
 
@@ -72,7 +70,7 @@ internal sealed class VersionChange(LogDriver driver, Func<MachineVersion> prese
     private Task<bool> AskOnceAsync()
     {
         lock (_lock)
-            return !_question.IsCompleted || (_refusedAt is { } at && host.Time.GetElapsedTime(at) < RestMin * Patience)
+            return !_question.IsCompleted || (_refusedAt is { } at && host.Time.GetElapsedTime(at) < RestMin * host.Options.ObjectionTime)
                 ? _question
                 : _question = Task.Run(AskAsync, stopping);
     }
@@ -85,7 +83,7 @@ internal sealed class VersionChange(LogDriver driver, Func<MachineVersion> prese
             await TellAsync(new VersionStep(VersionStepKind.Ask, host.VersionAllowed)).ConfigureAwait(false);
         var asked = present();
         if (asked.Present < host.VersionAllowed)
-            await Task.Delay(Patience, host.Time, stopping).ConfigureAwait(false);
+            await Task.Delay(host.Options.ObjectionTime, host.Time, stopping).ConfigureAwait(false);
         if (asked.Asked > 0 && asked.Asked <= host.Version && asked == present())
             await TellAsync(new VersionStep(VersionStepKind.Take, asked.Asked, asked.Slot)).ConfigureAwait(false);
         var isTaken = present().Present > before.Present || before.Present >= host.VersionAllowed;
@@ -102,7 +100,8 @@ internal sealed class VersionChange(LogDriver driver, Func<MachineVersion> prese
         do
         {
             before = present();
-            await Task.Delay(Patience * RestMin * (1 + Random.Shared.NextDouble()), host.Time, stopping).ConfigureAwait(false);
+            await Task.Delay(host.Options.ObjectionTime * RestMin * (1 + Random.Shared.NextDouble()), host.Time, stopping)
+                .ConfigureAwait(false);
         } while (before != present() && present().Asked == 0);
     }
 

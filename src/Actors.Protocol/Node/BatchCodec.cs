@@ -154,8 +154,7 @@ internal static class BatchCodec
         return new AcceptorAnswer(mark, heard, replies);
     }
 
-    private static bool HasGeneration(ClusterLayout layout, RegisterKey key) =>
-        layout.Format >= FormatRange.V10 && PurgeList.Covers(key);
+    private static bool HasGeneration(ClusterLayout layout, RegisterKey key) => layout.Format >= FormatRange.V10 && PurgeList.Covers(key);
 
     private static void Write(ArrayBufferWriter<byte> output, StoreMark mark)
     {

@@ -41,10 +41,10 @@ internal sealed record Occurrence(TimeSpan Planned)
     /// </summary>
     /// <param name="pause">The pause after the first failure.</param>
     /// <param name="lease">The lease of the lock.</param>
-    public TimeSpan PatienceOf(string node, TimeSpan pause, TimeSpan lease)
+    public TimeSpan DelayOf(string node, TimeSpan pause, TimeSpan lease)
     {
-        var patience = State == OccurrenceState.Waiting && Error is not null ? Longer(pause) : TimeSpan.Zero;
-        return Node is null || Node == node ? patience : patience + lease;
+        var delay = State == OccurrenceState.Waiting && Error is not null ? Longer(pause) : TimeSpan.Zero;
+        return Node is null || Node == node ? delay : delay + lease;
     }
 
     /// <summary>The holder of the lock begins an attempt.</summary>

@@ -8,7 +8,7 @@ namespace Actors.Protocol.Scheduling;
 internal sealed class ScheduleWatch(ICalendar calendar, bool mayOverlap, TimeSpan? overdueAfter, TimeSpan startedAt)
 {
     /// <summary>With the default options, the nodes make up for the death of one of them within this time.</summary>
-    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    public static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(30);
 
     /// <summary>The first occurrence that is overdue; null if none is.</summary>
     public Overdue? FindOverdue(Schedule seen, TimeSpan now)
@@ -20,7 +20,7 @@ internal sealed class ScheduleWatch(ICalendar calendar, bool mayOverlap, TimeSpa
         if (seen.IsPaused || (seen.Calendar ?? calendar.Id) != calendar.Id || (overdueAfter is not null && seen.IsBusy(mayOverlap)))
             return null;
         var floor = seen.Calendar is null && startedAt > seen.Floor() ? startedAt : seen.Floor();
-        return calendar.Next(floor) is { } due && due + Patience < now ? new(due, due + Patience) : null;
+        return calendar.Next(floor) is { } due && due + GracePeriod < now ? new(due, due + GracePeriod) : null;
     }
 
     /// <summary>An open occurrence whose attempts fail, or else the latest result if that is a failure; null if there is neither. One
@@ -28,7 +28,7 @@ internal sealed class ScheduleWatch(ICalendar calendar, bool mayOverlap, TimeSpa
     public static Occurrence? FindFailing(Schedule seen, TimeSpan now) =>
         seen.Occurrences.Find(each =>
             each is { State: OccurrenceState.Running, Attempt: > 2 } or { State: OccurrenceState.Waiting, Attempt: > 1 }
-            || (each is { State: OccurrenceState.Waiting, Error: not null } && each.EndedAt + Patience < now)
+            || (each is { State: OccurrenceState.Waiting, Error: not null } && each.EndedAt + GracePeriod < now)
         )
         ?? (
             seen.Occurrences.FindLast(each => each.State is OccurrenceState.Done or OccurrenceState.Failed)
@@ -41,8 +41,8 @@ internal sealed class ScheduleWatch(ICalendar calendar, bool mayOverlap, TimeSpa
 
     private TimeSpan? DeadlineOf(Occurrence open, Schedule seen) =>
         overdueAfter is not null ? open.Planned + overdueAfter
-        : open.StartedAt is null ? open.Planned + Patience
-        : calendar.Next(open.Planned) + Patience + (mayOverlap ? 2 * LongestOf(seen) : TimeSpan.Zero);
+        : open.StartedAt is null ? open.Planned + GracePeriod
+        : calendar.Next(open.Planned) + GracePeriod + (mayOverlap ? 2 * LongestOf(seen) : TimeSpan.Zero);
 
     /// <summary>Occurrences that may overlap are expected to outlast the next one. Those that are done show by how much.</summary>
     private static TimeSpan LongestOf(Schedule seen) =>

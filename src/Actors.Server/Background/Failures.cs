@@ -21,7 +21,7 @@ internal sealed record Failure(string Subject, string Reason, string? Remedy, lo
 internal sealed class Failures(TimeProvider time, Action<Failure>? log = null, ILogger? logger = null)
 {
     /// <summary>Work that needs other nodes fails for a while when they restart.</summary>
-    public static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
+    public static readonly TimeSpan GracePeriod = TimeSpan.FromMinutes(5);
 
     private readonly ConcurrentDictionary<string, Failure> _failing = new();
 
@@ -80,11 +80,11 @@ internal sealed class Failures(TimeProvider time, Action<Failure>? log = null, I
     }
 
     /// <summary>A problem for each subject that has failed for so long.</summary>
-    public IReadOnlyList<Finding> Lasting(TimeSpan patience, Func<Failure, Finding> describe) =>
+    public IReadOnlyList<Finding> Lasting(TimeSpan gracePeriod, Func<Failure, Finding> describe) =>
         [
             .. from failure in _failing.Values
             let age = time.GetElapsedTime(failure.Since)
-            where age >= patience
+            where age >= gracePeriod
             select describe(failure) with
             {
                 Since = time.GetUtcNow() - age,

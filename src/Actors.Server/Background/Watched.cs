@@ -12,7 +12,7 @@ internal sealed class Watched<T>(Func<string, T> open, TimeProvider time)
     public const int Max = 20;
 
     /// <summary>How long one stays open without a visitor.</summary>
-    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    public static readonly TimeSpan IdleTimeout = TimeSpan.FromSeconds(30);
 
     private readonly Lock _lock = new();
     private readonly Dictionary<string, (T Value, long LookedAt)> _open = [];
@@ -28,7 +28,7 @@ internal sealed class Watched<T>(Func<string, T> open, TimeProvider time)
                 if (_open.Count == Max)
                     Close(_open.MinBy(each => each.Value.LookedAt).Key);
                 found.Value = open(name);
-                _timer ??= Detached.Timer(time, () => CloseAfter(Patience), Patience, Patience);
+                _timer ??= Detached.Timer(time, () => CloseAfter(IdleTimeout), IdleTimeout, IdleTimeout);
             }
             _open[name] = (found.Value, time.GetTimestamp());
             return found.Value;
@@ -36,12 +36,12 @@ internal sealed class Watched<T>(Func<string, T> open, TimeProvider time)
     }
 
     /// <summary>Closes those that no visitor has looked at for some time; all of them after zero.</summary>
-    public void CloseAfter(TimeSpan patience)
+    public void CloseAfter(TimeSpan timeout)
     {
         lock (_lock)
         {
             foreach (var (name, found) in _open.ToList())
-                if (time.GetElapsedTime(found.LookedAt) >= patience)
+                if (time.GetElapsedTime(found.LookedAt) >= timeout)
                     Close(name);
             if (_open.Count > 0)
                 return;

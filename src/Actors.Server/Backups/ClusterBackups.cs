@@ -16,8 +16,8 @@ namespace Actors.Server.Backups;
 /// <param name="time">The clock.</param>
 internal sealed class ClusterBackups(NodeRequests requests, BackupNode own, TimeProvider time)
 {
-    private static readonly TimeSpan PatienceMin = TimeSpan.FromMilliseconds(50),
-        PatienceMax = TimeSpan.FromMilliseconds(800);
+    private static readonly TimeSpan TimeoutMin = TimeSpan.FromMilliseconds(50),
+        TimeoutMax = TimeSpan.FromMilliseconds(800);
 
     private readonly KeptBackups<BackupState> _backups = new(time);
 
@@ -47,16 +47,16 @@ internal sealed class ClusterBackups(NodeRequests requests, BackupNode own, Time
         CancellationToken cancellationToken
     )
     {
-        for (var patience = PatienceMin; ; patience *= 2)
+        for (var timeout = TimeoutMin; ; timeout *= 2)
         {
             var id = Guid.NewGuid();
             var isKept = false;
             try
             {
-                var (cut, problems) = await AttemptAsync(id, request, nodes, patience, cancellationToken);
-                if (isKept = cut.Layout.Covers(cut.Stores.Keys) && (isGood(cut) || patience >= PatienceMax))
+                var (cut, problems) = await AttemptAsync(id, request, nodes, timeout, cancellationToken);
+                if (isKept = cut.Layout.Covers(cut.Stores.Keys) && (isGood(cut) || timeout >= TimeoutMax))
                     return cut;
-                if (patience >= PatienceMax)
+                if (timeout >= TimeoutMax)
                     throw BackupState.TooFew(problems);
             }
             finally
@@ -64,7 +64,7 @@ internal sealed class ClusterBackups(NodeRequests requests, BackupNode own, Time
                 if (!isKept)
                     Abandon(id);
             }
-            await Task.Delay(patience, time, cancellationToken);
+            await Task.Delay(timeout, time, cancellationToken);
         }
     }
 
@@ -116,7 +116,7 @@ internal sealed class ClusterBackups(NodeRequests requests, BackupNode own, Time
     )
     {
         var body = JsonSerializer.SerializeToUtf8Bytes(request, WireJson.Default.AdvanceRequest);
-        var (answers, problems) = await requests.AskAsync(nodes, Wire.AdvanceChain, body, 2 * PatienceMax, cancellationToken);
+        var (answers, problems) = await requests.AskAsync(nodes, Wire.AdvanceChain, body, 2 * TimeoutMax, cancellationToken);
         return (answers.ToDictionary(answer => answer.Key, answer => WireJson.Read(answer.Value, WireJson.Default.StorePlace)), problems);
     }
 
@@ -124,16 +124,16 @@ internal sealed class ClusterBackups(NodeRequests requests, BackupNode own, Time
         Guid id,
         CutRequest? request,
         IEnumerable<string>? nodes,
-        TimeSpan patience,
+        TimeSpan timeout,
         CancellationToken cancellationToken
     )
     {
         var (layout, now) = (own.Layout, time.GetUtcNow());
         var hold = JsonSerializer.SerializeToUtf8Bytes(
-            new HoldRequest(id, layout.Epoch, 2 * (int)patience.TotalMilliseconds, request?.Chain, LaneOf(request)),
+            new HoldRequest(id, layout.Epoch, 2 * (int)timeout.TotalMilliseconds, request?.Chain, LaneOf(request)),
             WireJson.Default.HoldRequest
         );
-        var (held, problems) = await requests.AskAsync(nodes ?? layout.Nodes, Wire.Hold, hold, patience, cancellationToken);
+        var (held, problems) = await requests.AskAsync(nodes ?? layout.Nodes, Wire.Hold, hold, timeout, cancellationToken);
         // At this moment all of them are paused. A node that is still paused when it is released has been paused all the time.
         var (sources, late) = await requests.AskAsync(held.Keys, Wire.Release, Encode(id), NodeRequests.AnswerMax, cancellationToken);
         var stores = sources.Keys.ToDictionary(
@@ -148,7 +148,7 @@ internal sealed class ClusterBackups(NodeRequests requests, BackupNode own, Time
     }
 
     private async Task ThawAsync(Guid cut, IEnumerable<string> nodes, CancellationToken cancellationToken) =>
-        await requests.AskAsync(nodes, Wire.EndBackup, Encode(cut), PatienceMax, cancellationToken);
+        await requests.AskAsync(nodes, Wire.EndBackup, Encode(cut), TimeoutMax, cancellationToken);
 
     private static string? LaneOf(CutRequest? request) =>
         request is null ? null : $"{request.Chain}/{(request.Parent is null ? "base" : "increment")}";

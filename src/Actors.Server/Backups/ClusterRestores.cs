@@ -27,7 +27,7 @@ internal sealed class ClusterRestores(
 )
 {
     private static readonly TimeSpan FormatPause = TimeSpan.FromMilliseconds(100),
-        FormatPatience = TimeSpan.FromSeconds(10);
+        FormatTimeout = TimeSpan.FromSeconds(10);
 
     private volatile RestoreAttempt? _attempt;
 
@@ -144,7 +144,7 @@ internal sealed class ClusterRestores(
     {
         for (var began = time.GetTimestamp(); own.Layout.Format < format; )
         {
-            if (time.GetElapsedTime(began) >= FormatPatience)
+            if (time.GetElapsedTime(began) >= FormatTimeout)
                 throw new ClusteringException(
                     $"A restore needs format {format}, and the cluster works in format {own.Layout.Format}. "
                         + (

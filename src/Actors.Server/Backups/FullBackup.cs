@@ -30,11 +30,7 @@ internal sealed class FullBackup(Cut cut, NodeRequests requests) : BackupState(c
     /// <summary>This node's <see cref="UndecodedPage"/>; null unless all other sources confirm the page.</summary>
     private async Task<byte[]?> CopyAsync(RegisterKey? after, CancellationToken cancellationToken)
     {
-        if (
-            Cut.Layout.Format < FormatRange.V15
-            || !HasAllRegisters
-            || Cut.Stores.Values.Any(store => store.Generation != Cut.Generation)
-        )
+        if (Cut.Layout.Format < FormatRange.V15 || !HasAllRegisters || Cut.Stores.Values.Any(store => store.Generation != Cut.Generation))
             return null;
         var answers = await AskSourcesAsync(new(Id, after?.Value, Whole: _node, IsUndecoded: true), cancellationToken);
         var hashes = answers.Where(answer => answer.Key != _node).Select(answer => answer.Value);

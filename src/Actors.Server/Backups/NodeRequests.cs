@@ -30,7 +30,7 @@ internal sealed class NodeRequests(
         IEnumerable<string> nodes,
         string path,
         byte[] body,
-        TimeSpan patience,
+        TimeSpan timeout,
         CancellationToken cancellationToken
     )
     {
@@ -38,7 +38,7 @@ internal sealed class NodeRequests(
         var replies = await NodeCalls.AskAllAsync(
             nodes.OrderBy(other => other == node),
             (other, _) => other == node ? own.AnswerAsync(path, body) : ask(other, path, body, cancellationToken),
-            patience,
+            timeout,
             time,
             cancellationToken
         );

@@ -15,8 +15,8 @@ internal sealed class AdmissionStart(IServiceProvider services, IOptions<WriteOn
     : ILifecycleParticipant<ISiloLifecycle>,
         IDisposable
 {
-    private static readonly TimeSpan PatienceBeforeJoin = TimeSpan.FromSeconds(10),
-        Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan WaitBeforeJoinMax = TimeSpan.FromSeconds(10),
+        WaitMax = TimeSpan.FromSeconds(30);
 
     private readonly CancellationTokenSource _stopping = new();
     private readonly TaskCompletionSource _failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -39,15 +39,15 @@ internal sealed class AdmissionStart(IServiceProvider services, IOptions<WriteOn
         services.GetService<ISiloMembership>() is null
         || (options.Value.Votes && services.GetRequiredService<VotingGate>().NotVotingReason is not null)
             ? Task.CompletedTask
-            : WaitAsync(Task.WhenAny(Asking, _failed.Task), PatienceBeforeJoin, cancellationToken);
+            : WaitAsync(Task.WhenAny(Asking, _failed.Task), WaitBeforeJoinMax, cancellationToken);
 
     /// <summary>ServingWait decides whether a silo starts without a majority.</summary>
     private Task AfterJoinAsync(CancellationToken cancellationToken) =>
-        WaitAsync(Asking, options.Value.StartTimeout > TimeSpan.Zero ? Patience : TimeSpan.Zero, cancellationToken);
+        WaitAsync(Asking, options.Value.StartTimeout > TimeSpan.Zero ? WaitMax : TimeSpan.Zero, cancellationToken);
 
-    private async Task WaitAsync(Task answer, TimeSpan patience, CancellationToken cancellationToken)
+    private async Task WaitAsync(Task answer, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        await answer.WaitAsync(patience, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await answer.WaitAsync(timeout, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         cancellationToken.ThrowIfCancellationRequested();
         if (services.GetRequiredService<DeclaredSilos>().FindTooOld() is { } old)
             throw new OrleansConfigurationException(FormatRange.TooOld(old));

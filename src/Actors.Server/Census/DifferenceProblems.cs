@@ -14,7 +14,7 @@ internal sealed class DifferenceProblems(
     DeclaredSilos declared,
     ISiloMembership membership,
     IOptions<WriteOnceOptions> options,
-    ProblemPatience patience,
+    ProblemTimeouts timeouts,
     [OwnClock] TimeProvider time,
     IServiceProvider services
 ) : IProblemSource
@@ -25,7 +25,7 @@ internal sealed class DifferenceProblems(
     {
         if (!membership.Addresses.ContainsKey(membership.Name))
             return [];
-        var running = await declared.AllAsync(patience.OfSource / 2, cancellationToken);
+        var running = await declared.AllAsync(timeouts.OfSource / 2, cancellationToken);
         var silos = running.Where(silo => silo.Declaration is not null).Select(silo => (silo.Id, Declaration: silo.Declaration!)).ToList();
         var limit = SiloCensus.DeploymentTimeOf(silos.Select(silo => silo.Declaration)) ?? options.Value.DeploymentTime;
         var differences = Difference.Among(silos);

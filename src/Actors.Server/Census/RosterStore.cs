@@ -27,7 +27,7 @@ internal sealed class RosterStore(SiloRegisters silo, IOptions<WriteOnceOptions>
         _failures.WatchAsync("roster", () => RepeatAsync(change, cancellationToken), failureOf: null, cancellationToken);
 
     public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken) =>
-        Task.FromResult(_failures.Lasting(Failures.Patience, Describe));
+        Task.FromResult(_failures.Lasting(Failures.GracePeriod, Describe));
 
     private static Finding Describe(Failure failure) =>
         new(

@@ -98,9 +98,9 @@ internal sealed class SiloCensus(
 
     private HashSet<SiloId> Overdue(Roster roster)
     {
-        var patience = DeploymentTimeOf(roster.Entries.Select(entry => entry.Declaration)) ?? options.Value.DeploymentTime;
+        var gracePeriod = DeploymentTimeOf(roster.Entries.Select(entry => entry.Declaration)) ?? options.Value.DeploymentTime;
         lock (_lock)
-            return [.. _missed.Where(silo => time.GetElapsedTime(silo.Value) >= patience).Select(silo => silo.Key)];
+            return [.. _missed.Where(silo => time.GetElapsedTime(silo.Value) >= gracePeriod).Select(silo => silo.Key)];
     }
 
     private List<string> UnknownOf(Roster roster, RunningSilo[] running)

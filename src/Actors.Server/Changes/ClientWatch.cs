@@ -3,7 +3,7 @@ using Actors.Server.Transport;
 namespace Actors.Server.Changes;
 
 /// <summary>Remembers the Orleans clients that a new format would leave behind: while their connection is open, and for
-/// <see cref="Patience"/> after their last request.</summary>
+/// <see cref="SilenceMax"/> after their last request.</summary>
 /// <param name="reconfiguration">Knows the present format and the latest one.</param>
 internal sealed class ClientWatch(Reconfiguration reconfiguration, TimeProvider time)
 {
@@ -14,7 +14,7 @@ internal sealed class ClientWatch(Reconfiguration reconfiguration, TimeProvider 
 
     /// <summary>How long a running client may be silent. It asks for the gateways every 2 s, and a node that hangs costs it some
     /// more.</summary>
-    public TimeSpan Patience { get; set; } = TimeSpan.FromSeconds(10);
+    public TimeSpan SilenceMax { get; set; } = TimeSpan.FromSeconds(10);
 
     /// <summary>Whether a later format is to come. If not, no client is left behind.</summary>
     public bool IsNeeded => reconfiguration.Present.Format < reconfiguration.Formats.Max;
@@ -42,9 +42,9 @@ internal sealed class ClientWatch(Reconfiguration reconfiguration, TimeProvider 
         lock (_seenAt)
         {
             foreach (var (key, at) in _seenAt)
-                if (key.Closed is not { CanBeCanceled: true, IsCancellationRequested: false } && time.GetElapsedTime(at) >= Patience)
+                if (key.Closed is not { CanBeCanceled: true, IsCancellationRequested: false } && time.GetElapsedTime(at) >= SilenceMax)
                     _seenAt.Remove(key);
-            return new([.. _seenAt.Keys.Select(key => key.Client).Distinct()], IsComplete: time.GetUtcNow() - votesSince >= Patience);
+            return new([.. _seenAt.Keys.Select(key => key.Client).Distinct()], IsComplete: time.GetUtcNow() - votesSince >= SilenceMax);
         }
     }
 }

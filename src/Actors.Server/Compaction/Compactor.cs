@@ -28,14 +28,14 @@ internal sealed partial class Compactor(
 ) : ServingWork(host, "compaction"), IProblemSource, IStoreFiles
 {
     /// <summary>How many checks pass before a failed compaction is tried again, and before a node that was down is overdue.</summary>
-    private const int PatienceChecks = 15;
+    private const int GraceChecks = 15;
 
     private const string Subject = "compaction";
 
     private static readonly TimeSpan CheckMax = TimeSpan.FromMinutes(1);
 
     /// <summary>How long an operator waits for readers of the notes: enough for a backup each minute.</summary>
-    private static readonly TimeSpan AskedPatience = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan ReaderTimeout = TimeSpan.FromSeconds(90);
 
     private readonly long _started = time.GetTimestamp();
     private readonly Failures _failures = new(time, failure => LogFailure(logger, failure.Reason), logger);
@@ -77,7 +77,7 @@ internal sealed partial class Compactor(
             return "The node's store is not a RocksDbRegisterStore, so it cannot be compacted.";
         try
         {
-            await _failures.WatchAsync(Subject, () => PassAsync(AskedPatience), failureOf: null, Host.Stopping);
+            await _failures.WatchAsync(Subject, () => PassAsync(ReaderTimeout), failureOf: null, Host.Stopping);
             return null;
         }
         catch (Exception exception)
@@ -101,7 +101,7 @@ internal sealed partial class Compactor(
             // Operators and the cleaner compact too, so the last compaction may be theirs.
             IsDue = (waited, pause) =>
                 waited >= pause
-                && (_failures.Find(Subject) is { } failure ? time.GetElapsedTime(failure.At) >= PatienceChecks * Check : !(Age < due)),
+                && (_failures.Find(Subject) is { } failure ? time.GetElapsedTime(failure.At) >= GraceChecks * Check : !(Age < due)),
         };
         return store.Files is null ? Task.CompletedTask : scheduler.Until(stoppingToken).RunAsync(routine);
     }
@@ -119,14 +119,14 @@ internal sealed partial class Compactor(
         return await PassAsync(Within / 8).WaitAsync(stopping);
     }
 
-    private async Task<PassResult> PassAsync(TimeSpan patience)
+    private async Task<PassResult> PassAsync(TimeSpan timeout)
     {
         var (began, now) = (time.GetTimestamp(), time.GetUtcNow());
         // RocksDB limits the rate of a compaction, which is a single step.
         using var job = scheduler.Begin(Subject, JobPriority.Unthrottled);
         job.Progress = () => Doing;
         if (notes is not null)
-            await notes.RunAsync(patience, Host.Stopping);
+            await notes.RunAsync(timeout, Host.Stopping);
         await store.Files!.Compaction.RunAsync(now);
         _began = new(began);
         return new PassResult.Done();
@@ -142,7 +142,7 @@ internal sealed partial class Compactor(
                 $"Cleared state may stay in the node's files. {problem}",
                 "Fix the cause. The node tries again by itself; 'actors compact' does so now."
             );
-        return (Age ?? running) > Within && running > PatienceChecks * Check
+        return (Age ?? running) > Within && running > GraceChecks * Check
             ? new(
                 ProblemNames.CompactionOverdue,
                 node,

@@ -13,12 +13,12 @@ namespace Actors.Server.Compaction;
 /// moved state would move in again.</summary>
 internal sealed class KeptIds(SiloRegisters silo, GrainLogs logs, DeclaredSilos silos)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(2);
 
     /// <exception cref="RegisterException">Too few nodes answer.</exception>
     public async Task<KeptGrains> FindAsync(CancellationToken cancellationToken)
     {
-        var storages = (await silos.AllAsync(Patience, cancellationToken)).SelectMany(each => each.Declaration?.Storages() ?? []);
+        var storages = (await silos.AllAsync(AnswerTimeout, cancellationToken)).SelectMany(each => each.Declaration?.Storages() ?? []);
         var moving = storages.Where(storage => storage.ValueOf(SettingNames.MoveFrom) is not null).Select(storage => storage.Name).ToList();
         var (fenced, kept) = (new HashSet<string>(), new HashSet<string>());
         await foreach (var (key, _) in HeadsAsync(GrainLogNames.Fences, cancellationToken))
@@ -43,7 +43,7 @@ internal sealed class KeptIds(SiloRegisters silo, GrainLogs logs, DeclaredSilos 
     /// <summary>The state machines of running silos that have the ids of grains. No command makes them take a snapshot.</summary>
     /// <param name="format">That of the cluster.</param>
     public async Task<IEnumerable<KeptData>> FindMachinesAsync(int format, CancellationToken cancellationToken) =>
-        from feature in (await silos.AllAsync(Patience, cancellationToken))
+        from feature in (await silos.AllAsync(AnswerTimeout, cancellationToken))
             .SelectMany(each => each.Declaration?.Features ?? [])
             .Where(feature => feature.IsOurs())
             .DistinctBy(feature => (feature.Kind, feature.Name))

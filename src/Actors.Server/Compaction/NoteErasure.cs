@@ -16,9 +16,9 @@ internal sealed class NoteErasure(IServiceProvider services, [OwnClock] TimeProv
     /// <summary>What it waits for; null if nothing.</summary>
     public string? Doing => _doing;
 
-    /// <param name="patience">How long readers get to pass the last purge. One that does not must read everything again.</param>
+    /// <param name="timeout">How long readers get to pass the last purge. One that does not must read everything again.</param>
     /// <exception cref="Protocol.Node.StoreException">Some of them may be left.</exception>
-    public async Task RunAsync(TimeSpan patience, CancellationToken cancellationToken)
+    public async Task RunAsync(TimeSpan timeout, CancellationToken cancellationToken)
     {
         var (node, began) = (services.GetRequiredService<RegisterHost>().Node, time.GetTimestamp());
         // A store that does not vote can still be compacted.
@@ -27,7 +27,7 @@ internal sealed class NoteErasure(IServiceProvider services, [OwnClock] TimeProv
         var upto = await node.AskAcceptorsAsync(acceptors => acceptors.OpenNotes().LastPurge);
         try
         {
-            while (await FindLateAsync(node, upto) is { } reader && patience - time.GetElapsedTime(began) is { Ticks: > 0 } left)
+            while (await FindLateAsync(node, upto) is { } reader && timeout - time.GetElapsedTime(began) is { Ticks: > 0 } left)
             {
                 _doing = $"waits up to {left.TotalSeconds:N0} s until {reader} has read which states are gone";
                 await Task.Delay(Pause, time, cancellationToken);

@@ -81,19 +81,19 @@ internal sealed class DeclaredSilos(
             ?.Name;
 
     /// <summary>All active silos, in the order of their names.</summary>
-    /// <param name="patience">How long to wait for a silo that has never answered.</param>
-    public Task<RunningSilo[]> AllAsync(TimeSpan patience, CancellationToken cancellationToken) =>
+    /// <param name="timeout">How long to wait for a silo that has never answered.</param>
+    public Task<RunningSilo[]> AllAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
         Task.WhenAll(
             members
                 .CurrentSnapshot.Members.Values.Where(member => member.Status == SiloStatus.Active)
                 .OrderBy(member => member.Name, StringComparer.Ordinal)
-                .Select(member => FindAsync(member, patience, cancellationToken))
+                .Select(member => FindAsync(member, timeout, cancellationToken))
         );
 
     /// <summary>One active silo.</summary>
     /// <param name="member">Its row in the membership.</param>
-    /// <param name="patience">How long to wait if it has never answered.</param>
-    public async Task<RunningSilo> FindAsync(ClusterMember member, TimeSpan patience, CancellationToken cancellationToken)
+    /// <param name="timeout">How long to wait if it has never answered.</param>
+    public async Task<RunningSilo> FindAsync(ClusterMember member, TimeSpan timeout, CancellationToken cancellationToken)
     {
         var address = member.SiloAddress;
         if (address.Equals(local.SiloAddress))
@@ -101,7 +101,7 @@ internal sealed class DeclaredSilos(
         if (_known.TryGetValue(address, out var known))
             return known;
         ForgetDead();
-        var reply = await NodeCalls.AskAsync(member.Name, AskAsync, patience, time, cancellationToken);
+        var reply = await NodeCalls.AskAsync(member.Name, AskAsync, timeout, time, cancellationToken);
         return reply.Value ?? new(member.Name, address, Manifest: null, Declaration: null) { SilentBecause = ReasonOf(reply.Failure!) };
 
         async Task<RunningSilo> AskAsync(CancellationToken token)

@@ -20,7 +20,7 @@ internal sealed class FeatureSilos(
     /// <summary>Ends what is said of a feature that no silo has declared.</summary>
     public const string NotOfEarlier = "Silos of 0.5 are not checked: if such a silo has the feature, ask that silo.";
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(2);
 
     /// <summary>The declaration of this silo.</summary>
     public SiloDeclaration Own => declared.Own;
@@ -42,7 +42,7 @@ internal sealed class FeatureSilos(
     /// <param name="serviceId">Only those of one application; null for all.</param>
     public async Task<ILookup<string, RunningSilo>> RunningAsync(string kind, string? serviceId, CancellationToken cancellationToken) =>
         (
-            from silo in await declared.AllAsync(Patience, cancellationToken)
+            from silo in await declared.AllAsync(AnswerTimeout, cancellationToken)
             from feature in silo.Declaration?.Features ?? []
             where feature.Kind == kind && feature.IsOurs() && (serviceId is null || serviceId == silo.Declaration!.ServiceId)
             select (feature.Name, silo)
@@ -64,7 +64,9 @@ internal sealed class FeatureSilos(
 
     /// <summary>The answer of a silo; the default if the silo lacks the service or fails.</summary>
     public async Task<T?> TryAsync<T>(RunningSilo silo, Func<IFeatureService, Task<T>> ask) =>
-        service.RunsIn(silo.Manifest) ? (await NodeCalls.AskAsync(silo.Name, _ => ask(At(silo)), Patience, time, default)).Value : default;
+        service.RunsIn(silo.Manifest)
+            ? (await NodeCalls.AskAsync(silo.Name, _ => ask(At(silo)), AnswerTimeout, time, default)).Value
+            : default;
 
     /// <summary>The ServiceId of this silo if it has reminders or schedules, or else those under which they are stored. Only an earlier
     /// release may have left several.</summary>

@@ -14,7 +14,7 @@ internal sealed class FeedProblems(RunningFeeds running, StateFeeds feeds, SiloR
         SlowSeconds = 30,
         FailingSeconds = 5;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromMilliseconds(250);
 
     private Task _search = Task.CompletedTask;
     private volatile IReadOnlyList<FeedStatus> _orphans = [];
@@ -24,7 +24,7 @@ internal sealed class FeedProblems(RunningFeeds running, StateFeeds feeds, SiloR
         // The search needs a quorum, and the list of problems must not.
         if (silo.Host is { IsRunning: true } && _search.IsCompleted)
             await (_search = SearchAsync())
-                .WaitAsync(Patience, time, cancellationToken)
+                .WaitAsync(AnswerTimeout, time, cancellationToken)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return [.. running.All.SelectMany(leader => leader.FindProblems()), .. _orphans.SelectMany(Of)];
     }

@@ -26,7 +26,7 @@ internal sealed class StateFeeds(
     [OwnClock] TimeProvider time
 )
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2),
+    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(2),
         Pause = TimeSpan.FromMilliseconds(100);
 
     public static void Add(IServiceCollection services)
@@ -114,7 +114,7 @@ internal sealed class StateFeeds(
                 while (
                     (feed = await FindAsync(name, await SilosAsync(cancellationToken), time.GetElapsedTime(began), null, cancellationToken))
                         is { HasPassed: false }
-                    && time.GetElapsedTime(began) < Patience
+                    && time.GetElapsedTime(began) < AnswerTimeout
                 )
                     await Task.Delay(Pause, time, cancellationToken);
                 await new FeedLog(logs, name).TrimAsync(cancellationToken);
@@ -194,7 +194,7 @@ internal sealed class StateFeeds(
         {
             var answer = nodes.At(candidate.Address).ReportAsync(feed, waited, grain);
             answer.Ignore();
-            return await answer.WaitForAnswerAsync(waited is not null ? FeedLeader.WaitMax + Patience : Patience, time);
+            return await answer.WaitForAnswerAsync(waited is not null ? FeedLeader.WaitMax + AnswerTimeout : AnswerTimeout, time);
         }
         catch (Exception)
         {

@@ -15,7 +15,7 @@ namespace Actors.Server.GrainDirectory;
 /// </summary>
 internal sealed class WriteOnceGrainDirectory : IGrainDirectory, IAsyncDisposable
 {
-    private static readonly TimeSpan UnregisterPatience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan UnregisterTimeout = TimeSpan.FromSeconds(2);
 
     /// <summary>Permanent: the hash of a grain chooses its machine. With more machines, fewer registrations share a decision. With fewer,
     /// the others wait longer while the entries of a dead silo are removed.</summary>
@@ -107,9 +107,9 @@ internal sealed class WriteOnceGrainDirectory : IGrainDirectory, IAsyncDisposabl
     {
         if (IsDead(address) && !_silo.Equals(address.SiloAddress))
             return;
-        using var patience = new CancellationTokenSource(UnregisterPatience, _time);
+        using var deadline = new CancellationTokenSource(UnregisterTimeout, _time);
         var command = new DirectoryCommand(address.GrainId.ToString(), Previous: ToGuid(address.ActivationId));
-        await ((Task)MachineOf(address.GrainId).ExecuteAsync(command, patience.Token)).ConfigureAwait(
+        await ((Task)MachineOf(address.GrainId).ExecuteAsync(command, deadline.Token)).ConfigureAwait(
             ConfigureAwaitOptions.SuppressThrowing
         );
     }

@@ -37,6 +37,5 @@ internal sealed class StateSerializer(IServiceProvider services) : IPostConfigur
         );
 
     /// <summary><c>AddWriteOnce</c> alone never leaves the first format, so nothing can wait there.</summary>
-    private bool MayRollBack() =>
-        services.GetService<IRegisters>() is ILogRegisters { Format: > FormatRange.V3 and < FormatRange.V15 };
+    private bool MayRollBack() => services.GetService<IRegisters>() is ILogRegisters { Format: > FormatRange.V3 and < FormatRange.V15 };
 }

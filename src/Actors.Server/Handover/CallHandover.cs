@@ -19,7 +19,7 @@ internal sealed class CallHandover(
 )
 {
     /// <summary>How long it waits for a silent silo.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>Adds it to a silo once.</summary>
     public static void Add(IServiceCollection services)
@@ -39,7 +39,7 @@ internal sealed class CallHandover(
         var told = Task.WhenAll(others.Select(TellAsync));
         // A silo that has not heard loses some calls, as it would without this.
         told.Ignore();
-        await told.WaitAsync(Patience, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await told.WaitAsync(AnswerTimeout, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await Task.Delay(times.Value.Forwarding, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 

@@ -3,9 +3,9 @@ using Actors.Server.Transport;
 namespace Actors.Server.Health;
 
 /// <summary>Tells lasting faults from the failures of a slow, paused or restarting node.</summary>
-/// <param name="patience">The least time between the first and the latest failure of a lasting fault.</param>
+/// <param name="gracePeriod">The least time between the first and the latest failure of a lasting fault.</param>
 /// <param name="time">The clock.</param>
-internal sealed class ProbeHistory(TimeSpan patience, TimeProvider time)
+internal sealed class ProbeHistory(TimeSpan gracePeriod, TimeProvider time)
 {
     /// <summary>Time alone proves nothing, because the probing process may have been paused.</summary>
     private const int FailuresMin = 3;
@@ -22,7 +22,7 @@ internal sealed class ProbeHistory(TimeSpan patience, TimeProvider time)
             var key = (fault.Node, fault.Generation, fault.Part);
             var (began, since, count) = before.GetValueOrDefault(key, (time.GetTimestamp(), time.GetUtcNow(), 0));
             _failing[key] = (began, since, ++count);
-            if (count >= FailuresMin && time.GetElapsedTime(began) >= patience)
+            if (count >= FailuresMin && time.GetElapsedTime(began) >= gracePeriod)
                 lasting.Add(fault with { Since = since });
         }
         return lasting;

@@ -9,14 +9,14 @@ namespace Actors.Server.Health;
 internal sealed class ProblemsHealthCheck(WatchedProblems? problems = null) : IHealthCheck
 {
     /// <summary>Less than the second that a probe of Kubernetes has by default.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(750);
+    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromMilliseconds(750);
 
     /// <remarks>It ignores the token, because a check that is cancelled counts as failed.</remarks>
     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
     {
         if (problems is null)
             return HealthCheckResult.Degraded("Only a silo with UseWriteOnce or UseWriteOnceClustering has the list of problems.");
-        var list = await problems.GetAsync(Patience);
+        var list = await problems.GetAsync(AnswerTimeout);
         // Only names and numbers: the answer to a probe is often public.
         var counts = list
             .Problems.Select(problem => problem.Name)

@@ -197,8 +197,8 @@ public static class WriteOnceClusteringSiloBuilderExtensions
             return null;
         if (!services.GetRequiredService<IClusterMembershipService>().CurrentSnapshot.Members.TryGetValue(silo, out var member))
             return 0;
-        var patience = services.GetRequiredService<ProblemPatience>().OfSource;
-        return (await services.GetRequiredService<DeclaredSilos>().FindAsync(member, patience, cancellationToken)).Declaration?.Format ?? 0;
+        var timeout = services.GetRequiredService<ProblemTimeouts>().OfSource;
+        return (await services.GetRequiredService<DeclaredSilos>().FindAsync(member, timeout, cancellationToken)).Declaration?.Format ?? 0;
     }
 
     private static void CheckPaths(WriteOnceClusteringOptions options, SettingWarnings warnings, IOptions<WriteOnceNodeOptions> node)

@@ -12,7 +12,7 @@ internal sealed class Gateways(TableVersions versions, RetryingRegisters registe
     /// <summary>The role of <c>actors-node</c> in the table: Orleans writes the name of the program there.</summary>
     private const string Server = "Actors.Node";
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(1);
 
     private readonly Lock _lock = new();
     private Task<MemberTable>? _reading;
@@ -45,7 +45,7 @@ internal sealed class Gateways(TableVersions versions, RetryingRegisters registe
 
     private async Task<MemberTable> ReadOnceAsync()
     {
-        using var deadline = new CancellationTokenSource(Patience, time);
+        using var deadline = new CancellationTokenSource(AnswerTimeout, time);
         try
         {
             return await versions.LatestAsync(registers, deadline.Token);

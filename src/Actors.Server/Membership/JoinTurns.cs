@@ -8,11 +8,11 @@ namespace Actors.Server.Membership;
 /// while another silo writes it.
 /// </summary>
 /// <remarks>This is a courtesy, not a lock: only the register of the version decides which change wins. A silo that claims a version and
-/// then stops delays the others by <see cref="Patience"/>. Each claim leaves a small register.</remarks>
+/// then stops delays the others by <see cref="ClaimTimeout"/>. Each claim leaves a small register.</remarks>
 internal sealed class JoinTurns(ISiloMembership membership, [OwnClock] TimeProvider time)
 {
     /// <summary>How long a silo waits for a version that another silo has claimed.</summary>
-    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan ClaimTimeout = TimeSpan.FromSeconds(1);
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(20);
 
@@ -39,7 +39,7 @@ internal sealed class JoinTurns(ISiloMembership membership, [OwnClock] TimeProvi
     /// <returns>The one after the latest; null if the silo that has claimed the version does not write it.</returns>
     private async Task<int?> FindLaterAsync(int claimed, CancellationToken cancellationToken)
     {
-        for (var since = time.GetTimestamp(); time.GetElapsedTime(since) < Patience; )
+        for (var since = time.GetTimestamp(); time.GetElapsedTime(since) < ClaimTimeout; )
         {
             if (await NextAsync(cancellationToken) is var next && next != claimed)
                 return next;

@@ -13,7 +13,7 @@ namespace Actors.Server.Problems;
 internal sealed class NodeLists(
     ISiloMembership membership,
     IOptions<WriteOnceClusteringOptions> options,
-    ProblemPatience patience,
+    ProblemTimeouts timeouts,
     [OwnClock] TimeProvider time,
     HostResolver resolver,
     OwnTls tls
@@ -48,7 +48,7 @@ internal sealed class NodeLists(
             if (!membership.Addresses.TryGetValue(name, out var address))
                 continue;
             using var node = OperatorClient.At($"{address}", _way, tls.Certificates is not null, Uri.EscapeDataString(membership.Name));
-            using var late = new CancellationTokenSource(patience.OfCluster, time);
+            using var late = new CancellationTokenSource(timeouts.OfCluster, time);
             using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
             try
             {

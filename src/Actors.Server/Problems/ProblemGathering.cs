@@ -18,7 +18,7 @@ internal sealed class ProblemGathering(
     IClusterMembershipService members,
     LiveNodes nodes,
     ISiloMembership membership,
-    ProblemPatience patience,
+    ProblemTimeouts timeouts,
     [OwnClock] TimeProvider time
 )
 {
@@ -44,7 +44,7 @@ internal sealed class ProblemGathering(
     private async Task<SiloAnswer> AskAsync(ClusterMember member)
     {
         var (name, silo) = (member.Name, member.SiloAddress);
-        var reply = await NodeCalls.AskAsync(name, _ => service.At(silo).FindAsync(), patience.OfSilo, time, default);
+        var reply = await NodeCalls.AskAsync(name, _ => service.At(silo).FindAsync(), timeouts.OfSilo, time, default);
         if (reply.Value is { } json)
             return new(name, JsonSerializer.Deserialize<ProblemReport>(json, ReflectedJson.Web)!);
         var finding = FilterCheck.RefusalOf(reply.Failure)

@@ -9,7 +9,7 @@ namespace Actors.Server.Problems;
 internal sealed class ProblemGauge(WatchedProblems problems) : ILifecycleParticipant<ISiloLifecycle>, IDisposable
 {
     /// <summary>An instrument cannot answer later, so a scrape waits for so long at most.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(1);
 
     private static readonly ConcurrentDictionary<WatchedProblems, byte> Silos = new();
 
@@ -32,7 +32,7 @@ internal sealed class ProblemGauge(WatchedProblems problems) : ILifecyclePartici
     public void Dispose() => Silos.TryRemove(problems, out _);
 
     private static IEnumerable<Measurement<long>> Observe() =>
-        from asked in Silos.Keys.Select(silo => (silo.Silo, List: silo.GetAsync(Patience))).ToList()
+        from asked in Silos.Keys.Select(silo => (silo.Silo, List: silo.GetAsync(AnswerTimeout))).ToList()
         let list = asked.List.Result
         // A node of a later release may have more names.
         let notices = list.Problems.Where(problem => problem.IsNotice).Select(problem => problem.Name)

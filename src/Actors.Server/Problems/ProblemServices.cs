@@ -14,11 +14,11 @@ internal static class ProblemServices
     /// <summary>Adds the list of problems to a node or a guest. Nothing of it works until something asks for the list.</summary>
     public static void AddProblems(this IServiceCollection services)
     {
-        services.AddSingleton<ProblemPatience>();
+        services.AddSingleton<ProblemTimeouts>();
         services.AddSingleton(static services => new SiloProblems(
             services.GetRequiredService<IOptions<SiloOptions>>().Value.SiloName,
             services.GetServices<IProblemSource>,
-            services.GetRequiredService<ProblemPatience>().OfSource,
+            services.GetRequiredService<ProblemTimeouts>().OfSource,
             services.OwnClock(),
             services.GetRequiredService<ILogger<SiloProblems>>()
         ));

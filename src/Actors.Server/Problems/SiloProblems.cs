@@ -12,7 +12,7 @@ internal sealed partial class SiloProblems
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
 
     private readonly string _silo;
-    private readonly TimeSpan _patience;
+    private readonly TimeSpan _timeout;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
     private readonly Lazy<Source[]> _sources;
@@ -20,17 +20,17 @@ internal sealed partial class SiloProblems
 
     /// <param name="silo">The name of the silo.</param>
     /// <param name="sources">Makes them, at the first question.</param>
-    /// <param name="patience">When the token of a source is cancelled. It has half as long again to answer.</param>
+    /// <param name="timeout">When the token of a source is cancelled. It has half as long again to answer.</param>
     /// <param name="logger">Gets the exceptions of sources.</param>
     public SiloProblems(
         string silo,
         Func<IEnumerable<IProblemSource>> sources,
-        TimeSpan patience,
+        TimeSpan timeout,
         TimeProvider time,
         ILogger<SiloProblems> logger
     )
     {
-        (_silo, _patience, _time, _logger) = (silo, patience, time, logger);
+        (_silo, _timeout, _time, _logger) = (silo, timeout, time, logger);
         _sources = new(() => Make(sources), LazyThreadSafetyMode.PublicationOnly);
         _report = new(
             async () => ProblemReport.Of((await Task.WhenAll(_sources.Value.Select(AskAsync))).SelectMany(x => x)),
@@ -62,7 +62,7 @@ internal sealed partial class SiloProblems
             // A source that hangs gets no second call, so it holds one thread at most.
             if (source.Call is not { IsCompleted: false })
                 source.Call = Task.Run(() => CallAsync(source.Part));
-            var found = await source.Call.WaitForAnswerAsync(_patience * 1.5, _time);
+            var found = await source.Call.WaitForAnswerAsync(_timeout * 1.5, _time);
             source.Seen = found
                 .DistinctBy(KeyOf)
                 .ToDictionary(KeyOf, finding => finding.Since ?? source.Seen.GetValueOrDefault(KeyOf(finding), now));
@@ -91,7 +91,7 @@ internal sealed partial class SiloProblems
     private async Task<IReadOnlyList<Finding>> CallAsync(IProblemSource source)
     {
         await Detached.FromCaller();
-        using var late = new CancellationTokenSource(_patience, _time);
+        using var late = new CancellationTokenSource(_timeout, _time);
         return await source.FindProblemsAsync(late.Token);
     }
 

@@ -30,10 +30,10 @@ internal sealed class WatchedProblems
 
     /// <summary>The list, for a caller that cannot wait for a slow node: then it is the one before, if that is recent. Never
     /// throws.</summary>
-    public async Task<ProblemList> GetAsync(TimeSpan patience)
+    public async Task<ProblemList> GetAsync(TimeSpan timeout)
     {
         var asked = _list.GetAsync();
-        await ((Task)asked).WaitAsync(patience, _time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await ((Task)asked).WaitAsync(timeout, _time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return asked.IsCompletedSuccessfully ? asked.Result
             : !asked.IsCompleted && _last is { } last && _time.GetElapsedTime(last.At) < CountsFor ? last.List
             : Unknown();

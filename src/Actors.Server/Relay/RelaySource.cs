@@ -13,7 +13,7 @@ internal sealed class RelaySource(IRegisters registers, KnownDecisions decided, 
     private const int BlockMax = 256;
 
     /// <summary>Less than a client waits for the first answer of a session.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(750);
+    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromMilliseconds(750);
 
     /// <summary>The decisions that the node has in memory.</summary>
     public KnownDecisions Decided => decided;
@@ -27,7 +27,7 @@ internal sealed class RelaySource(IRegisters registers, KnownDecisions decided, 
     {
         try
         {
-            var answers = await Task.WhenAll([votes(), .. keys.Select(ReadAsync)]).WaitAsync(Patience, time).ConfigureAwait(false);
+            var answers = await Task.WhenAll([votes(), .. keys.Select(ReadAsync)]).WaitAsync(AnswerTimeout, time).ConfigureAwait(false);
             return !answers.Contains(false);
         }
         catch (Exception)

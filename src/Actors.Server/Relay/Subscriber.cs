@@ -9,7 +9,7 @@ namespace Actors.Server.Relay;
 /// thread-safe.</summary>
 internal sealed class Subscriber(Guid id)
 {
-    /// <summary>About the most bytes of an answer. A slow link must carry them within the client's patience.</summary>
+    /// <summary>About the most bytes of an answer. A slow link must carry them within the client's timeout.</summary>
     public const int AnswerBytesMax = 256 * 1024;
 
     private readonly HashSet<RegisterKey> _decided = [];

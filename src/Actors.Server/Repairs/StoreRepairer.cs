@@ -163,7 +163,7 @@ internal sealed class StoreRepairer(string store, RepairCalls calls, SyncHealth 
 
     /// <summary>A scan may take hours, so it waits for a node that restarts. A crash ends the node's session, and so the scan.</summary>
     private static bool IsTransient(Exception exception, TimeSpan waited) =>
-        exception is StoreException or RegisterException && waited < Failures.Patience;
+        exception is StoreException or RegisterException && waited < Failures.GracePeriod;
 
     private NodeSync? Known(string node) =>
         health.ReportOf(store)?.Behind is { } behind ? behind.GetValueOrDefault(node) : SyncHealth.NotCompared;

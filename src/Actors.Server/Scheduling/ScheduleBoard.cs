@@ -53,10 +53,10 @@ internal sealed class ScheduleBoard(IEnumerable<OwnSchedule> jobs, ScheduleStore
     {
         if (jobs.Any(job => job.Name == command.Schedule))
         {
-            using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-            patience.CancelAfter(ScheduleStore.LookAgain);
+            using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+            deadline.CancelAfter(ScheduleStore.LookAgain);
             await store
-                .UntilAsync(command.Schedule, schedule => schedule is not null, patience.Token)
+                .UntilAsync(command.Schedule, schedule => schedule is not null, deadline.Token)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
         }
         return await store.AskAsync(command, cancellationToken);

@@ -34,7 +34,7 @@ internal static class RunningSilos
 /// <param name="logger">For operators.</param>
 internal sealed partial class KnownSilos(IServiceProvider services, [OwnClock] TimeProvider time, ILogger<KnownSilos> logger) : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5),
+    private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(5),
         Pause = TimeSpan.FromMilliseconds(200),
         SilenceMax = TimeSpan.FromSeconds(30);
 
@@ -76,7 +76,7 @@ internal sealed partial class KnownSilos(IServiceProvider services, [OwnClock] T
     private async Task WaitAsync()
     {
         if (!Current.IsComplete)
-            await _complete.Task.WaitAsync(Patience, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await _complete.Task.WaitAsync(WaitMax, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     private void Begin(Func<Task> loop) =>
@@ -113,7 +113,7 @@ internal sealed partial class KnownSilos(IServiceProvider services, [OwnClock] T
         var manifests = services.GetRequiredService<IClusterManifestProvider>();
         for (; IsActive(member.SiloAddress); await Task.Delay(isSilent ? SilenceMax : Pause, time, _stopping.Token))
         {
-            var silo = await silos.FindAsync(member, Patience, _stopping.Token);
+            var silo = await silos.FindAsync(member, WaitMax, _stopping.Token);
             if (silo.HasAnswered)
             {
                 Note(silo);

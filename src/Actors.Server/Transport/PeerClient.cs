@@ -90,7 +90,7 @@ internal sealed class PeerClient(
 
     /// <summary>What the other nodes say of themselves, those that answer in time, whatever cluster they are of.</summary>
     /// <param name="start">The start of this node that they are asked about; null if they are not.</param>
-    /// <param name="cancellationToken">The caller's patience.</param>
+    /// <param name="cancellationToken">Ends the wait of the caller.</param>
     public async Task<IReadOnlyList<NodeDescription>> DescribeAsync(StartRecord? start, CancellationToken cancellationToken)
     {
         var answers = await Task.WhenAll(

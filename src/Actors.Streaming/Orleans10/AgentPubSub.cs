@@ -19,7 +19,7 @@ internal sealed partial class AgentPubSub : IStreamPubSub
     private const int SearchesMax = 256;
 
     /// <summary>A search that takes longer no longer counts as under way, and an agent that ends does not wait for longer.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromMilliseconds(500);
 
     private readonly PullingAgent _agent;
     private readonly EventCache _cache;
@@ -65,7 +65,7 @@ internal sealed partial class AgentPubSub : IStreamPubSub
 
     /// <summary>Until the agent has ended, its silo takes no other queue, and does not stop.</summary>
     public async Task UnregisterProducer(QualifiedStreamId streamId, GrainId streamProducer) =>
-        await Departures.LeaveAsync(streamId).WaitAsync(Patience, _time).ConfigureAwait(Quietly);
+        await Departures.LeaveAsync(streamId).WaitAsync(AnswerTimeout, _time).ConfigureAwait(Quietly);
 
     /// <summary>The agent has found no route to a client. It stops delivering to it, whether this succeeds or not.</summary>
     public async Task UnregisterConsumer(GuidId subscriptionId, QualifiedStreamId streamId)
@@ -131,7 +131,7 @@ internal sealed partial class AgentPubSub : IStreamPubSub
             await leaving.ConfigureAwait(Quietly);
         await gate.WaitAsync(_cache.Ended).ConfigureAwait(true);
         var call = Call();
-        await ((Task)call).WaitAsync(Patience, _time).ConfigureAwait(Quietly);
+        await ((Task)call).WaitAsync(AnswerTimeout, _time).ConfigureAwait(Quietly);
         gate.Release();
         await ((Task)call).ConfigureAwait(Quietly);
         Departures.OnListed(stream);

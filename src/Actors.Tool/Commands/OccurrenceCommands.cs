@@ -151,7 +151,7 @@ internal sealed class OccurrenceCommands(Runner runner, OperatorProgram program)
     private async Task<ScheduleStatus?> FollowAsync(
         OperatorClient node,
         string name,
-        TimeSpan patience,
+        TimeSpan timeout,
         Predicate<ScheduleStatus> isSettled,
         CancellationToken cancellationToken
     )
@@ -161,7 +161,7 @@ internal sealed class OccurrenceCommands(Runner runner, OperatorProgram program)
             for (var began = runner.Time.GetTimestamp(); ; await Task.Delay(Interval, runner.Time, cancellationToken))
             {
                 var seen = await FindAsync(node, name, cancellationToken);
-                if (seen is null || isSettled(seen) || runner.Time.GetElapsedTime(began) > patience)
+                if (seen is null || isSettled(seen) || runner.Time.GetElapsedTime(began) > timeout)
                     return seen;
             }
         }

@@ -47,8 +47,8 @@ public sealed class ScheduleNodeTests
     public void No_pause_is_longer_than_a_day()
     {
         var failed = new Occurrence(default) { Attempt = 9, Error = "No paper." };
-        Assert.Equal(TimeSpan.FromDays(1), failed.PatienceOf("n1", TimeSpan.FromDays(1), lease: default));
-        Assert.Equal(TimeSpan.FromSeconds(2560), failed.PatienceOf("n1", TimeSpan.FromSeconds(10), lease: default));
+        Assert.Equal(TimeSpan.FromDays(1), failed.DelayOf("n1", TimeSpan.FromDays(1), lease: default));
+        Assert.Equal(TimeSpan.FromSeconds(2560), failed.DelayOf("n1", TimeSpan.FromSeconds(10), lease: default));
     }
 
     [Fact]

@@ -111,10 +111,10 @@ public sealed class RunnerTests : IDisposable
     {
         var token = TestContext.Current.CancellationToken;
         await Assert.ThrowsAsync<IOException>(() => _failures.WatchAsync<int>("work", () => throw new IOException("full"), null, token));
-        _time.Advance(Failures.Patience / 2);
+        _time.Advance(Failures.GracePeriod / 2);
         _failures.Add("work", "full");
         Assert.Empty(Lasting());
-        _time.Advance(Failures.Patience / 2);
+        _time.Advance(Failures.GracePeriod / 2);
         await _failures.WatchAsync("work", () => Task.FromResult(1), _ => "slow", token);
         await Assert.ThrowsAsync<IOException>(() => _failures.WatchAsync<int>("work", () => throw new IOException(), null, new(true)));
 
@@ -125,7 +125,7 @@ public sealed class RunnerTests : IDisposable
 
         IEnumerable<(string, DateTimeOffset)> Lasting() =>
             _failures
-                .Lasting(Failures.Patience, failure => new("", "", failure.Reason, ""))
+                .Lasting(Failures.GracePeriod, failure => new("", "", failure.Reason, ""))
                 .Select(each => (each.Detail, each.Since!.Value));
     }
 

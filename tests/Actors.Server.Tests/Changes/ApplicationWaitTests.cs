@@ -92,7 +92,7 @@ public sealed class ApplicationWaitTests
             )
         );
         var node = host.Services.GetRequiredService<MembershipHost>();
-        (node.Formats, node.Clients.Patience) = (new(FormatRange.V3, format), TimeSpan.Zero);
+        (node.Formats, node.Clients.SilenceMax) = (new(FormatRange.V3, format), TimeSpan.Zero);
         return host;
     }
 }

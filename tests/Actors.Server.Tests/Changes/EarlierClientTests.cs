@@ -78,11 +78,11 @@ public sealed class EarlierClientTests
         await registers.WriteOnce<string>("early").TryInitializeAsync("a", Token);
         await NamesAsync();
 
-        n1.Clients.Patience = TimeSpan.FromDays(1);
+        n1.Clients.SilenceMax = TimeSpan.FromDays(1);
         await endpoint.ProcessAsync(handshake.Fingerprint, "n1", batch);
         await NamesAsync("via n1");
         await ForgetAsync();
-        n1.Clients.Patience = TimeSpan.FromDays(1);
+        n1.Clients.SilenceMax = TimeSpan.FromDays(1);
         await endpoint.RelayAsync(handshake.Fingerprint, new RelayRequest(Guid.NewGuid(), 0, [], []));
         await NamesAsync("via n1");
         await ForgetAsync();
@@ -127,7 +127,7 @@ public sealed class EarlierClientTests
 
         Task ForgetAsync()
         {
-            n1.Clients.Patience = TimeSpan.Zero;
+            n1.Clients.SilenceMax = TimeSpan.Zero;
             return NamesAsync();
         }
     }

@@ -109,7 +109,7 @@ internal sealed class StoredApplication : IAsyncDisposable
     public void ExpectNoClients()
     {
         foreach (var silo in _silos)
-            silo.Services.GetRequiredService<Server.Node.MembershipHost>().Clients.Patience = TimeSpan.Zero;
+            silo.Services.GetRequiredService<Server.Node.MembershipHost>().Clients.SilenceMax = TimeSpan.Zero;
     }
 
     public Task WriteAsync() => StoredThing.WriteAllAsync(_release, _silos[0].Services);

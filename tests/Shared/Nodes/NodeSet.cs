@@ -70,7 +70,7 @@ internal sealed class NodeSet : SiloHosts
     public Task UpgradeAsync()
     {
         foreach (var node in Nodes.Keys)
-            Services(node).GetRequiredService<MembershipHost>().Clients.Patience = TimeSpan.Zero;
+            Services(node).GetRequiredService<MembershipHost>().Clients.SilenceMax = TimeSpan.Zero;
         Services(Nodes.Keys.Last()).GetRequiredService<MembershipHost>().Formats = FormatRange.Present;
         return Eventually.IsAsync("the latest format begins", () =>
             Task.FromResult(Nodes.Keys.All(node => Services(node).GetRequiredService<RegisterHost>().Format == FormatRange.Present.Max))

@@ -168,7 +168,7 @@ internal sealed class SchedulingNode
             (_seen, _seenAt) = (open, _world.Events.Now);
         if (open is null || _isWaiting)
             return;
-        var left = open.PatienceOf(Name, Patience, _world.Plan.Lease) - (_world.Events.Now - _seenAt);
+        var left = open.DelayOf(Name, Patience, _world.Plan.Lease) - (_world.Events.Now - _seenAt);
         if (left <= TimeSpan.Zero && CutUntil <= _world.Events.Now && _world.Lock.TryTake() is { } token)
         {
             _isWorking = true;

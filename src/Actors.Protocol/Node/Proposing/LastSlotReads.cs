@@ -118,7 +118,7 @@ internal sealed class LastSlotReads(
             return;
         }
         var due =
-            read.LateAt > now ? read.LateAt : now + PeersOf(read).Where(peer => !peer.Suspected).Max(peer => peer.RoundTrips.Patience);
+            read.LateAt > now ? read.LateAt : now + PeersOf(read).Where(peer => !peer.Suspected).Max(peer => peer.RoundTrips.AnswerTimeout);
         timers.Set(read, due < read.Deadline ? due : read.Deadline);
     }
 

@@ -125,7 +125,7 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
     {
         var batch = new Batch(this, envelopes, now) { HasReads = hasReads };
         // A message to a node that is late gives its operation no more time.
-        var lateAt = IsLate(now) ? now : now + PatienceFor(batch, now);
+        var lateAt = IsLate(now) ? now : now + TimeoutFor(batch, now);
         foreach (var envelope in envelopes)
             envelope.Operation?.OnSent(envelope.Acceptor, lateAt);
         _underWay.Add(batch);
@@ -177,7 +177,7 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
 
     /// <summary>Whether it has owed an answer for so long that waiting is unwise. Messages that still queue do not count.</summary>
     public bool IsSilent(TimeSpan now) =>
-        _underWay.Count > 0 && Silence(now) > options.SuspectAfter + 4 * RoundTrips.Patience + _underWay[0].Travel;
+        _underWay.Count > 0 && Silence(now) > options.SuspectAfter + 4 * RoundTrips.AnswerTimeout + _underWay[0].Travel;
 
     /// <summary>Skips the node from now on, and returns what queued for it: that would be stale when the node is back.</summary>
     public Envelope[] Suspect(TimeSpan now)
@@ -198,7 +198,7 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
     private bool IsRead(Envelope envelope) => envelope.Message.Message is Read or ReadLast && options.SeparatesReads;
 
     /// <summary>Most round trips may be those of votes, which wait for no read of the disk.</summary>
-    private TimeSpan ReadPatience => new(Math.Max(RoundTrips.Patience.Ticks, Math.Min(2 * _readTime.Ticks, options.PatienceMax.Ticks)));
+    private TimeSpan ReadTimeout => new(Math.Max(RoundTrips.AnswerTimeout.Ticks, Math.Min(2 * _readTime.Ticks, options.PatienceMax.Ticks)));
 
     private bool IsCongested(TimeSpan now) =>
         now - _congestedAt < CongestedFor || (_underWay is [var oldest, ..] && IsLargeAndSlow(oldest, now));
@@ -207,11 +207,11 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
         batch.Bytes > WireSize.SmallBatchMax && now - batch.SentAt > options.PatienceMax;
 
     /// <summary>Whether it should have answered by now.</summary>
-    private bool IsLate(TimeSpan now) => _underWay.Count > 0 && Silence(now) > PatienceFor(_underWay[0], now);
+    private bool IsLate(TimeSpan now) => _underWay.Count > 0 && Silence(now) > TimeoutFor(_underWay[0], now);
 
     /// <summary>Another round makes the acceptors write each vote again, so a congested node gets more time.</summary>
-    private TimeSpan PatienceFor(Batch batch, TimeSpan now) =>
-        (batch.HasReads ? ReadPatience : RoundTrips.Patience)
+    private TimeSpan TimeoutFor(Batch batch, TimeSpan now) =>
+        (batch.HasReads ? ReadTimeout : RoundTrips.AnswerTimeout)
         + batch.Travel
         + (now - _congestedAt < CongestedFor ? 2 * options.PatienceMax : default);
 

@@ -146,7 +146,7 @@ internal sealed class Peers(ClusterLayout layout, StoreMarks marks, ProposerOpti
         var (quickest, least) = ((int?)null, TimeSpan.MaxValue);
         for (var i = 0; i < operation.Acceptors.Length; i++)
             if (_all[operation.Acceptors[i]] is { Suspected: false } peer && among(i))
-                if (peer.RoundTrips.Patience + peer.Distance(now) is var time && time < least)
+                if (peer.RoundTrips.AnswerTimeout + peer.Distance(now) is var time && time < least)
                     (quickest, least) = (i, time);
         return quickest;
     }
@@ -192,22 +192,22 @@ internal sealed class Peers(ClusterLayout layout, StoreMarks marks, ProposerOpti
 
     /// <summary>How long to wait for a quorum: as long as the slowest node usually takes, longer and more randomly with
     /// every round.</summary>
-    public TimeSpan Patience(Operation operation, Random random)
+    public TimeSpan AnswerTimeout(Operation operation, Random random)
     {
-        var patience = options.PatienceMin;
+        var timeout = options.PatienceMin;
         foreach (var acceptor in operation.Acceptors)
         {
             var peer = _all[acceptor];
-            if (!peer.Suspected && peer.RoundTrips.Patience > patience)
-                patience = peer.RoundTrips.Patience;
+            if (!peer.Suspected && peer.RoundTrips.AnswerTimeout > timeout)
+                timeout = peer.RoundTrips.AnswerTimeout;
         }
         var attempts = operation.Rounds + operation.Repeats;
         if (attempts == 0)
-            return patience;
-        patience *= (1 << Math.Min(attempts, ExponentMax)) * (0.5 + random.NextDouble());
+            return timeout;
+        timeout *= (1 << Math.Min(attempts, ExponentMax)) * (0.5 + random.NextDouble());
         // A quorum that answers, but slowly, gets more time: giving up before its answers in every round would never end.
         var most = operation.Answered < Layout.Quorums.Classic ? options.PatienceMax : SlowQuorumFactor * options.PatienceMax;
-        return patience < most ? patience : most * (0.5 + random.NextDouble() / 2);
+        return timeout < most ? timeout : most * (0.5 + random.NextDouble() / 2);
     }
 
     private IEnumerable<Peer> Silent(Operation operation, TimeSpan now) =>

@@ -12,7 +12,7 @@ internal sealed class RoundTrips(ProposerOptions options)
         _turnsAt;
 
     /// <summary>How long an answer may take before it is late.</summary>
-    public TimeSpan Patience { get; private set; } = Clamp(options, TimeSpan.FromMilliseconds(100));
+    public TimeSpan AnswerTimeout { get; private set; } = Clamp(options, TimeSpan.FromMilliseconds(100));
 
     /// <summary>The shortest time of the last 5 to 10 s: how far away the node is, however busy it is. Zero in the first 5 s, because few
     /// answers show more than how busy it is.</summary>
@@ -35,7 +35,7 @@ internal sealed class RoundTrips(ProposerOptions options)
             _deviation += (Math.Abs(seconds - _mean) - _deviation) / 4;
             _mean += (seconds - _mean) / 8;
         }
-        Patience = Clamp(options, TimeSpan.FromSeconds(_mean + 4 * _deviation));
+        AnswerTimeout = Clamp(options, TimeSpan.FromSeconds(_mean + 4 * _deviation));
     }
 
     private static TimeSpan Clamp(ProposerOptions options, TimeSpan value) =>

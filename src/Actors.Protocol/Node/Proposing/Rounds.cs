@@ -85,7 +85,7 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
         if (now < operation.LateAt)
             SetTimer(operation, operation.LateAt, now);
         else if (FetchValue(operation, now) || peers.Queues(operation, now))
-            SetTimer(operation, now + peers.Patience(operation, random), now);
+            SetTimer(operation, now + peers.AnswerTimeout(operation, random), now);
         else
             GoOn(operation, now);
     }
@@ -129,7 +129,7 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
         else if (step.Undecided)
             End(operation);
         else if (step.RoundLost)
-            SetTimer(operation, now + random.NextDouble() * peers.Patience(operation, random), now);
+            SetTimer(operation, now + random.NextDouble() * peers.AnswerTimeout(operation, random), now);
         else if (step.Send is { } message)
             Send(operation, message, now);
     }
@@ -173,7 +173,7 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
         if (operation.Trims && message is Accept accept)
             message = accept with { Trims = true };
         operation.Begin(message);
-        SetTimer(operation, now + peers.Patience(operation, random), now);
+        SetTimer(operation, now + peers.AnswerTimeout(operation, random), now);
         // Skipping the suspects would leave no quorum, so they are asked too: the suspicion may be wrong.
         var all = peers.Reachable(operation) < peers.Layout.Quorums.Classic;
         var digests = message is Read ? BeginDigests(operation, now) : null;

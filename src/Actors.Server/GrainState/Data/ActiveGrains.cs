@@ -15,7 +15,7 @@ internal sealed partial class ActiveGrains(
 )
 {
     /// <summary>A silo may have died. On one of 0.5, the grain may be busy, or be the caller itself.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(2);
 
     private static readonly TimeSpan EndPause = TimeSpan.FromMilliseconds(50),
         EndMax = TimeSpan.FromSeconds(10);
@@ -27,7 +27,7 @@ internal sealed partial class ActiveGrains(
     {
         try
         {
-            return await AskAsync(id.ToString()).WaitForAnswerAsync(Patience, time);
+            return await AskAsync(id.ToString()).WaitForAnswerAsync(AnswerTimeout, time);
         }
         catch (Exception exception)
         {
@@ -63,10 +63,12 @@ internal sealed partial class ActiveGrains(
     {
         try
         {
-            var hosts = (await services.HostsOfAsync(alike[0], Patience / 2, CancellationToken.None)).ConvertAll(services.OfSameRelease);
+            var hosts = (await services.HostsOfAsync(alike[0], AnswerTimeout / 2, CancellationToken.None)).ConvertAll(
+                services.OfSameRelease
+            );
             var answers = hosts.Contains(null)
                 ? [await Task.WhenAll(alike.Select(grain => DeactivateAsync(GrainId.Parse(grain))))]
-                : await Task.WhenAll(hosts.Select(silo => silo!.DeactivateEachAsync(alike))).WaitForAnswerAsync(Patience, time);
+                : await Task.WhenAll(hosts.Select(silo => silo!.DeactivateEachAsync(alike))).WaitForAnswerAsync(AnswerTimeout, time);
             return alike.Where((_, at) => answers.Any(wereActive => wereActive[at]));
         }
         catch (Exception exception)
@@ -78,7 +80,7 @@ internal sealed partial class ActiveGrains(
 
     private async Task<bool> AskAsync(string grain)
     {
-        var hosts = await services.HostsOfAsync(grain, Patience / 2, CancellationToken.None);
+        var hosts = await services.HostsOfAsync(grain, AnswerTimeout / 2, CancellationToken.None);
         var asked = hosts.Select(services.Of).OfType<IDataService>().Select(silo => silo.DeactivateAsync(grain));
         var wasActive = (await Task.WhenAll(asked)).Contains(true);
         if (!wasActive && hosts.Find(silo => silo.HasAnswered && services.Of(silo) is null) is { Manifest: { } earlier })

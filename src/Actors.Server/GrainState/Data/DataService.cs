@@ -156,15 +156,15 @@ internal sealed class DataServices(
 
     /// <summary>The active silos with the class. One that has not answered may have it.</summary>
     /// <param name="grain">The id of a grain, as it is stored.</param>
-    /// <param name="patience">How long to wait for such a silo. It does not wait for one that is known to lack the class.</param>
-    public async Task<List<RunningSilo>> HostsOfAsync(string grain, TimeSpan patience, CancellationToken cancellationToken)
+    /// <param name="timeout">How long to wait for such a silo. It does not wait for one that is known to lack the class.</param>
+    public async Task<List<RunningSilo>> HostsOfAsync(string grain, TimeSpan timeout, CancellationToken cancellationToken)
     {
         var known = manifests.Current.Silos;
         var asked = members
             .CurrentSnapshot.Members.Values.Where(member =>
                 member.Status == SiloStatus.Active && known.GetValueOrDefault(member.SiloAddress)?.HasClassOf(grain) != false
             )
-            .Select(member => silos.FindAsync(member, patience, cancellationToken));
+            .Select(member => silos.FindAsync(member, timeout, cancellationToken));
         return [.. (await Task.WhenAll(asked)).Where(silo => silo.Manifest?.HasClassOf(grain) != false)];
     }
 }

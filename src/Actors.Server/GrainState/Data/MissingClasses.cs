@@ -30,7 +30,7 @@ internal sealed class MissingClasses(
     /// <summary>A silo restarts within this time.</summary>
     private static readonly TimeSpan RestartTime = TimeSpan.FromSeconds(20),
         KeptForMin = TimeSpan.FromSeconds(5),
-        Patience = TimeSpan.FromMilliseconds(500);
+        AnswerTimeout = TimeSpan.FromMilliseconds(500);
 
     private readonly ConcurrentDictionary<string, DateTimeOffset> _leftAt = [];
     private volatile Count _last = new([], [], 0, TimeSpan.Zero);
@@ -54,7 +54,7 @@ internal sealed class MissingClasses(
         if (_counting.IsCompleted && (time.GetElapsedTime(_last.At) >= _last.KeptFor || !_last.Classes.IsSubsetOf(classes)))
         {
             _counting = Task.Run(() => CountAsync(classes), CancellationToken.None);
-            await Task.WhenAny(_counting, Task.Delay(Patience, time, cancellationToken));
+            await Task.WhenAny(_counting, Task.Delay(AnswerTimeout, time, cancellationToken));
         }
         _last.Failure?.Throw();
         var now = time.GetUtcNow();
@@ -131,7 +131,7 @@ internal sealed class MissingClasses(
 
     private async Task<bool> HasTurnAsync() =>
         options.Value.Votes
-        && Array.Find(await services.GetRequiredService<DeclaredSilos>().AllAsync(Patience, Host.Stopping), silo =>
+        && Array.Find(await services.GetRequiredService<DeclaredSilos>().AllAsync(AnswerTimeout, Host.Stopping), silo =>
             silo.Declaration?.Find(FeatureKinds.Clustering) is not null && silo.Manifest!.HasClass("acceptor")
         )
             is { } first

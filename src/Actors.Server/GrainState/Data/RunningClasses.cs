@@ -20,7 +20,7 @@ internal sealed class RunningClasses(
     [OwnClock] TimeProvider time
 )
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(2);
 
     /// <summary>The application's classes on this silo.</summary>
     public GrainClass[] Own =>
@@ -36,11 +36,11 @@ internal sealed class RunningClasses(
     public async Task<GrainClass[]> ListAsync(CancellationToken cancellationToken)
     {
         var found = Own.ToDictionary(each => each.Type);
-        foreach (var silo in await silos.AllAsync(Patience, cancellationToken))
+        foreach (var silo in await silos.AllAsync(AnswerTimeout, cancellationToken))
         {
             if (others.OfSameRelease(silo) is not { } service || silo.Declaration!.Classes.Keys.All(found.ContainsKey))
                 continue;
-            var reply = await NodeCalls.AskAsync(silo.Name, _ => service.ListClassesAsync(), Patience, time, cancellationToken);
+            var reply = await NodeCalls.AskAsync(silo.Name, _ => service.ListClassesAsync(), AnswerTimeout, time, cancellationToken);
             foreach (var each in reply.Value is { } json ? JsonSerializer.Deserialize(json, OperatorJson.Default.GrainClassArray)! : [])
                 found.TryAdd(each.Type, each);
         }
@@ -50,7 +50,7 @@ internal sealed class RunningClasses(
     /// <inheritdoc cref="ErasureOperations.ListOthers"/>
     public async Task<string[]> ListOtherDataAsync(CancellationToken cancellationToken) =>
         [
-            .. (await silos.AllAsync(Patience, cancellationToken))
+            .. (await silos.AllAsync(AnswerTimeout, cancellationToken))
                 .SelectMany(silo => silo.Declaration?.Features ?? [])
                 .Select(OtherDataOf)
                 .OfType<string>()

@@ -20,7 +20,7 @@ internal sealed class StateChanges(
     private const string OpenTransaction =
         "The state had an unfinished transaction, which may now take effect in only some of its grains. Check the other participants.";
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(2);
 
     /// <inheritdoc cref="Operations.ILiveData.ChangeStateAsync"/>
     public async Task<StateChangeResult> MakeAndWarnAsync(StateChange change, CancellationToken cancellationToken)
@@ -103,7 +103,7 @@ internal sealed class StateChanges(
     /// <summary>A silo with the class and the storage of a state, or else an application's with the storage; null for this silo.</summary>
     private async Task<RunningSilo?> FindEditorAsync(GrainStateId id, CancellationToken cancellationToken)
     {
-        var hosts = await others.HostsOfAsync(id.Grain.ToString(), Patience, cancellationToken);
+        var hosts = await others.HostsOfAsync(id.Grain.ToString(), AnswerTimeout, cancellationToken);
         // A silo of 0.5 does not tell its storages.
         if ((hosts.Find(HasStorage) ?? hosts.Find(silo => silo is { HasAnswered: true, Declaration: null })) is { } host)
             return host;
@@ -112,7 +112,7 @@ internal sealed class StateChanges(
             throw new NoQuorumException(
                 $"The {id} was not changed. Silo '{silent.Name}' may have its class, and does not answer ({silent.SilentBecause})."
             );
-        return HasOwn(id.Storage) ? null : Array.Find(await silos.AllAsync(Patience, cancellationToken), HasStorage);
+        return HasOwn(id.Storage) ? null : Array.Find(await silos.AllAsync(AnswerTimeout, cancellationToken), HasStorage);
 
         bool HasStorage(RunningSilo silo) => !silo.IsServer && silo.Declaration?.FindStorage(id.Storage) is not null;
     }

@@ -13,7 +13,7 @@ internal sealed class StoredSubscriptions(StateListing states, DataServices othe
     private const string Prefix = SubscriptionLists.ListType + "/";
     private const int PageMax = 256;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(2);
 
     public async Task<StreamListPage> ListAsync(string? after, CancellationToken cancellationToken)
     {
@@ -43,7 +43,7 @@ internal sealed class StoredSubscriptions(StateListing states, DataServices othe
 
     private async Task<RunningSilo?> FindEditorAsync(string storage, CancellationToken cancellationToken) =>
         await silos.ChooseAsync(
-            from silo in await others.HostsOfAsync(Prefix, Patience, cancellationToken)
+            from silo in await others.HostsOfAsync(Prefix, AnswerTimeout, cancellationToken)
             where others.OfSameRelease(silo) is not null && silo.Declaration!.FindStorage(storage) is not null
             select silo,
             cancellationToken

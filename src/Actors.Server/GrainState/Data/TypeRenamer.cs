@@ -35,7 +35,7 @@ internal sealed class TypeRenamer(
         AtOnce = 32,
         Kinds = 3;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(2);
 
     /// <inheritdoc cref="ILiveData.RenameAsync"/>
     public async Task<RenameStep> StepAsync(TypeRename rename, string? after, bool isDryRun, CancellationToken cancellationToken)
@@ -68,7 +68,7 @@ internal sealed class TypeRenamer(
     /// <summary>A grain of the old class would find its state gone, and begin anew.</summary>
     private async Task<RunningSilo[]> RequireUnusedAsync(TypeRename rename, CancellationToken cancellationToken)
     {
-        var running = await silos.AllAsync(Patience, cancellationToken);
+        var running = await silos.AllAsync(AnswerTimeout, cancellationToken);
         var users = (
             from each in running
             from type in each.Manifest?.Grains.Keys ?? []

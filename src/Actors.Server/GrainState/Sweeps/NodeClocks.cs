@@ -15,10 +15,10 @@ internal sealed class NodeClocks(IGrainFactory grains, IOptions<WriteOnceOptions
 
     /// <summary>The same on any silo, with a limit for each answer.</summary>
     /// <exception cref="NoQuorumException">No majority of the nodes answers.</exception>
-    public async Task<AgreedTime> ReadAsync(IEnumerable<RunningSilo> silos, TimeSpan patience)
+    public async Task<AgreedTime> ReadAsync(IEnumerable<RunningSilo> silos, TimeSpan timeout)
     {
         var nodes = silos.Where(silo => silo.Declaration is not null && silo.Manifest!.HasClass(WriteOnceGrain.TypeName));
-        var replies = await NodeCalls.AskAllAsync(nodes.Select(silo => silo.Name).Distinct(), AskAsync, patience, time, default);
+        var replies = await NodeCalls.AskAllAsync(nodes.Select(silo => silo.Name).Distinct(), AskAsync, timeout, time, default);
         var clocks = replies.Select(reply => reply.Value).Where(clock => clock.Nodes > 0).ToArray();
         return AgreedTime.Of(clocks.Select(clock => clock.Now), clocks.Select(clock => clock.Nodes).DefaultIfEmpty().Max())
             ?? throw new NoQuorumException(

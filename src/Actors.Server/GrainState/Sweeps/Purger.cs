@@ -61,9 +61,7 @@ internal sealed class Purger(
         List<string> failed = [.. cleared.Where(log => StateRecord.IsState(log.Record)).Select(log => log.Log)];
         List<string> names = [.. failed, .. cleared.Where(log => StateRecord.MayBePurged(log.Record)).Select(log => log.Log)];
         if (host.Format < FormatRange.V10)
-            return names.Count == 0
-                ? null
-                : $"The ids of cleared states stay until format {FormatRange.V10} begins: see 'actors status'.";
+            return names.Count == 0 ? null : $"The ids of cleared states stay until format {FormatRange.V10} begins: see 'actors status'.";
         string? hindrance = null;
         var (purged, givenUp) = (Purges.Purged, Purges.GivenUp);
         try
@@ -107,8 +105,7 @@ internal sealed class Purger(
     {
         // The format first: a node of 0.6 may purge until the format changes.
         var canBegin =
-            host.Format >= FormatRange.V15
-            && (await Purges.RequireNodesAsync(cancellationToken)).Values.All(generation => generation == 0);
+            host.Format >= FormatRange.V15 && (await Purges.RequireNodesAsync(cancellationToken)).Values.All(generation => generation == 0);
         await new PurgeFilter(Logs.Of(PurgeList.Log)).AddAsync(erased, canBegin).WaitAsync(cancellationToken);
     }
 

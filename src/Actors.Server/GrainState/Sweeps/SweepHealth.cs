@@ -38,7 +38,7 @@ internal sealed partial class SweepHealth(IOptions<SiloOptions> silo, [OwnClock]
             time,
             failure =>
             {
-                var level = time.GetElapsedTime(failure.Since) >= Failures.Patience ? LogLevel.Warning : LogLevel.Debug;
+                var level = time.GetElapsedTime(failure.Since) >= Failures.GracePeriod ? LogLevel.Warning : LogLevel.Debug;
                 LogFailed(logger, level, failure.Subject, failure.Reason);
             },
             logger
@@ -72,7 +72,7 @@ internal sealed partial class SweepHealth(IOptions<SiloOptions> silo, [OwnClock]
 
     public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken)
     {
-        var failing = Failures.Lasting(Failures.Patience, failure =>
+        var failing = Failures.Lasting(Failures.GracePeriod, failure =>
             new(
                 ProblemNames.SweepBehind,
                 failure.Subject,

@@ -13,7 +13,7 @@ internal sealed class MachineStart(Func<CancellationToken, Task> read, IOptions<
     : ILifecycleParticipant<ISiloLifecycle>,
         IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(30);
 
     private readonly CancellationTokenSource _stopping = new();
 
@@ -35,7 +35,7 @@ internal sealed class MachineStart(Func<CancellationToken, Task> read, IOptions<
         try
         {
             if (options.Value.StartTimeout > TimeSpan.Zero)
-                await reading.WaitAsync(Patience, time, cancellationToken);
+                await reading.WaitAsync(WaitMax, time, cancellationToken);
         }
         catch (Exception exception) when (exception is TimeoutException or VersionUnknownException or StateDivergedException)
         {

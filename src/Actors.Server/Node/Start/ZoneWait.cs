@@ -8,7 +8,7 @@ namespace Actors.Server.Node.Start;
 internal sealed partial class ZoneWait(MembershipHost node)
 {
     private static readonly TimeSpan AskInterval = TimeSpan.FromMilliseconds(200),
-        Patience = TimeSpan.FromSeconds(30);
+        WaitMax = TimeSpan.FromSeconds(30);
 
     private readonly ILogger _logger = node.Settings.Loggers.CreateLogger(LogCategories.Start);
 
@@ -17,7 +17,7 @@ internal sealed partial class ZoneWait(MembershipHost node)
         if (!node.Configuration.AwaitsZones || node.NotVotingReason is not null)
             return;
         var time = node.Settings.Time;
-        for (var began = time.GetTimestamp(); time.GetElapsedTime(began) < Patience; )
+        for (var began = time.GetTimestamp(); time.GetElapsedTime(began) < WaitMax; )
         {
             var (nodes, present) = (await node.Reporter.DescribeAllAsync(cancellationToken), node.Configuration);
             if (nodes.Count < node.Cluster.Nodes.Count)

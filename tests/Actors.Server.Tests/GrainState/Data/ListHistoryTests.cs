@@ -84,7 +84,7 @@ public sealed class ListHistoryTests
             )
         );
         host.Services.GetRequiredService<MembershipHost>().Formats = new(FormatRange.V3, format ?? FormatRange.Present.Max);
-        host.Services.GetRequiredService<MembershipHost>().Clients.Patience = TimeSpan.Zero;
+        host.Services.GetRequiredService<MembershipHost>().Clients.SilenceMax = TimeSpan.Zero;
         return host;
     }
 

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Options;
 namespace Actors.Server.Problems;
 
 /// <summary>How long each step of a question for problems may take. Each has room for the one before it.</summary>
-internal sealed class ProblemPatience(IOptions<WriteOnceClusteringOptions> options)
+internal sealed class ProblemTimeouts(IOptions<WriteOnceClusteringOptions> options)
 {
     /// <summary>As long as a message may take, and so short that a status is there before its caller gives up.</summary>
     public TimeSpan OfSource => TimeSpan.FromSeconds(Math.Clamp(options.Value.MessageTimeout.TotalSeconds, 1, 3));
