@@ -1,4 +1,4 @@
-# Builds and publishes the release of a tag: see docs/releasing.md. If publishing fails, re-run only the failed job.
+# Builds and publishes the release of a tag: see docs/contributing/releasing.md. If publishing fails, re-run only the failed job.
 name: release
 
 on:
@@ -29,7 +29,7 @@ jobs:
           missing=$(for name in REGISTRY NUGET_SOURCE NUGET_USER; do [ -n "${!name}" ] || echo -n " $name"; done)
           echo "missing=$missing" >> "$GITHUB_OUTPUT"
           [ -z "$missing" ] || echo "::warning title=Nothing is published::Set the repository variables$missing, add a trusted" \
-            "publishing policy for release.yml on nuget.org, and re-run all jobs. See docs/releasing.md."
+            "publishing policy for release.yml on nuget.org, and re-run all jobs. See docs/contributing/releasing.md."
       - uses: actions/checkout@v5
         with:
           persist-credentials: false

@@ -2,7 +2,7 @@ using System.Xml.Linq;
 
 namespace Architecture.Tests;
 
-/// <summary>The rooms of docs/code.md: which project may reference which. An arrow that is not listed is a defect.</summary>
+/// <summary>The rooms of docs/contributing/code.md: which project may reference which. An arrow that is not listed is a defect.</summary>
 public sealed class RoomsTests
 {
     private static readonly Dictionary<string, string[]> Allowed = new()

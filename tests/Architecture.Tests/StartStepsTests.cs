@@ -8,7 +8,7 @@ public sealed partial class StartStepsTests
     [Fact]
     public void The_design_and_the_code_give_each_step_the_same_number_name_and_place()
     {
-        var section = Read("docs/design.md").Split("## Starts and store identity")[1].Split("\n#")[0];
+        var section = Read("docs/contributing/design.md").Split("## Starts and store identity")[1].Split("\n#")[0];
         var listed = StepsOf(InDesign(), section);
         Assert.NotEmpty(listed);
         var code = Read("src/Actors.Server/Node/Start/NodeStart.cs") + Read("src/Actors.Server/Hosting/SiloStart.cs");

@@ -8,7 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.Server.Hosting;
 
-/// <summary>The start of a silo, step by step, and its stop. The numbers are those of "Starts and store identity" in docs/design.md. A
+/// <summary>The start of a silo, step by step, and its stop. The numbers are those of "Starts and store identity" in the design. A
 /// silo skips the steps whose parts it lacks: a guest has no node, and <c>AddWriteOnce</c> alone has no membership.</summary>
 internal sealed class SiloStart : IAsyncDisposable
 {

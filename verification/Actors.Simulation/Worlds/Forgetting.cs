@@ -128,7 +128,7 @@ internal sealed class Forgetting(World world)
     }
 
     /// <summary>Loses an added store, but only once the node has voted with it: before, no node can tell one store from another (see
-    /// docs/design.md).</summary>
+    /// docs/contributing/design.md).</summary>
     private bool LoseAdded(SimulatedNode node)
     {
         if (!_votedWithAdded.Contains(node) || !world.Gate.Happens(Fault.LostAddedStore))

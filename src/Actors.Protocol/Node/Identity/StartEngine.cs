@@ -13,7 +13,7 @@ namespace Actors.Protocol.Node.Identity;
 /// <see cref="NodeKeys.Start"/> decides one id, so one process holds the number. (2) That process records the number durably. (3)
 /// <see cref="NodeKeys.Open"/> decides the same id. (4) The process votes. If another process holds the number and the store has no record
 /// of it, this process proposes void for (3). If void wins, the holder has never voted and never will, and k + 1 is next. Otherwise the
-/// holder had recorded the number, so this store is a stale copy. docs/model/start.pml checks every interleaving.
+/// holder had recorded the number, so this store is a stale copy. docs/contributing/model/start.pml checks every interleaving.
 /// </para>
 /// <para>
 /// <see cref="NodeKeys.Stores"/> binds the node's stores at its first start. A store that is added later, for example by a new version of

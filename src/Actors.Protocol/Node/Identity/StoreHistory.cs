@@ -11,7 +11,7 @@ namespace Actors.Protocol.Node.Identity;
 /// <remarks>
 /// Without I/O: ask a question, read <see cref="TakeUnread"/> from a quorum, pass the winners to <see cref="OnRead"/>, and ask again. Only
 /// an answer that leaves nothing unread counts. A binding that is read as undecided is decided in the present epoch at the earliest, so its
-/// store has no vote in an earlier one. docs/model/kinds.pml checks these rules.
+/// store has no vote in an earlier one. docs/contributing/model/kinds.pml checks these rules.
 /// </remarks>
 /// <param name="present">The configuration that the node is in.</param>
 /// <param name="founders">The initial nodes.</param>

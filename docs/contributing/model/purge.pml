@@ -1,5 +1,5 @@
 /*
- * The purge of a cleared state (docs/design.md, "Purges"), for Spin: one grain's log over several lives, a slow writer among others,
+ * The purge of a cleared state (docs/contributing/design.md, "Purges"), for Spin: one grain's log over several lives, a slow writer among others,
  * collectors, and messages that come late (LATE_ACCEPT, LATE_HINT).
  *
  *   life 0:  state, tombstone, closed(2)          list[1] = not listed, list[2] = listed: a node that applies it deletes life 0
