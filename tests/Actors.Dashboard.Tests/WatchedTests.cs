@@ -17,7 +17,7 @@ public sealed class WatchedTests
         watched.Look("b");
         for (var i = 0; i < 4; i++)
         {
-            _time.Advance(Watched<Thing>.Patience / 2);
+            _time.Advance(Watched<Thing>.IdleTimeout / 2);
             Assert.Same(first, watched.Look("a"));
         }
         Assert.Equal(["b"], _closed);

@@ -1,7 +1,6 @@
 using System.Text;
 using Actors.Server.Clustering;
 using Actors.Server.Hosting;
-using Actors.Server.Node;
 using Actors.Storage.RocksDb;
 using Actors.Tool.Tests;
 using Microsoft.Extensions.DependencyInjection;
@@ -188,5 +187,6 @@ internal sealed class VisitorGrain([PersistentState("visits")] IPersistentState<
         return Task.CompletedTask;
     }
 
-    public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken) => visits.WriteStateAsync();
+    public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken) =>
+        visits.WriteStateAsync(cancellationToken);
 }
