@@ -59,8 +59,10 @@ public sealed partial class DocumentationTests
 
     public static TheoryData<string, int> Blocks => [.. Places];
 
+    /// <summary>The blocks of the guide are files of one application, which <c>.ci/guide</c> builds and runs.</summary>
     private static IEnumerable<(string File, int Line)> Places =>
         from file in Repository.Files("*.md")
+        where Path.GetDirectoryName(file) != Path.Combine(Repository.Root, "docs", "guide")
         let lines = File.ReadAllLines(file)
         from line in lines.Index()
         where line.Item == "```csharp"
