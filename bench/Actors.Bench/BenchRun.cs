@@ -49,7 +49,7 @@ internal sealed class BenchRun(BenchSettings settings, Progress progress) : Comp
 
     /// <summary>Every other round goes backwards, because a system's flushes and snapshots may reach into the next one's turn.</summary>
     private IEnumerable<Contender> TurnsOf(LoadCase load, int round) =>
-        (round % 2 == 0 ? _contenders : Enumerable.Reverse(_contenders)).Where(each => each.System.Workloads.Contains(load.Workload));
+        Rounds.InTurn(round + 1, _contenders).Where(each => each.System.Workloads.Contains(load.Workload));
 
     private async Task StartAsync(IMeasuredSystem system, CancellationToken cancellationToken)
     {

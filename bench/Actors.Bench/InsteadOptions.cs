@@ -34,7 +34,7 @@ internal sealed class InsteadOptions
 
     private readonly Option<int?> _inherit = OptionKinds.Count(
         "--inherit",
-        "Instead: compare backup, restore and a new disk of so many states, and an import of a quarter, with 0.7 or PostgreSQL.",
+        "Instead: measure backup, restore and a new disk of so many states, and an import of a quarter, beside PostgreSQL.",
         "no",
         GrowMax
     );
@@ -64,7 +64,7 @@ internal sealed class InsteadOptions
 
     private readonly Option<int?> _feed = OptionKinds.Count(
         "--feed",
-        "Instead: measure what a feed costs, how soon PostgreSQL has a write, and the backfill of N states.",
+        "Instead: measure what a feed costs, how soon PostgreSQL has a write, and the backfill of N states. Needs root.",
         "no",
         GrowMax
     );
@@ -86,7 +86,7 @@ internal sealed class InsteadOptions
 
     private readonly Option<bool> _storage = new("--storage")
     {
-        Description = "Instead: compare grain state with PostgreSQL and Redis, and measure it under faults and from guests.",
+        Description = "Instead: compare grain state with PostgreSQL and Redis, and measure it under faults and from guests. Guests need root.",
     };
 
     private readonly Option<string[]> _application = OptionKinds.Names(
@@ -104,7 +104,7 @@ internal sealed class InsteadOptions
 
     private readonly Option<int?> _background = OptionKinds.Count(
         "--background",
-        "Instead: measure callers beside the expiry and purge of so many states, a compaction, inheritance and a cleanup. Needs root.",
+        "Instead: measure callers beside the expiry and purge of so many states, a compaction, inheritance and a cleanup.",
         "no",
         GrowMax
     );

@@ -1,3 +1,5 @@
+using System.Text.Json;
+using Actors.Bench.Feeds;
 using Actors.Bench.Pages;
 using Actors.Bench.Results;
 
@@ -57,6 +59,45 @@ public sealed class BenchmarkPageTests : IDisposable
         File.WriteAllText(PathOf("benchmarks.md"), page);
         new BenchmarkPage(_docs).Write(Section.All, Path.Combine(docs, "benchmarks"));
         Assert.Equal(page, File.ReadAllText(PathOf("benchmarks.md")));
+    }
+
+    [Theory]
+    [InlineData("systems")]
+    [InlineData("tls")]
+    [InlineData("chains")]
+    [InlineData("feed")]
+    public void A_ratio_needs_three_rounds_and_has_its_range(string name)
+    {
+        var section = Section.All.Single(section => section.Name == name);
+        Assert.Contains("0.50 (0.25–0.75)", section.Figures(LinesOf(name, [0.25, 0.75, 0.5])));
+        Assert.DoesNotContain("0.50", section.Figures(LinesOf(name, [0.25, 0.75])));
+        Assert.DoesNotContain("0.50", section.Figures(LinesOf(name, [0.5])));
+    }
+
+    [Fact]
+    public void Each_section_measures_three_rounds_unless_it_is_meant_to_have_no_ratio_of_times_or_rates() =>
+        Assert.Equal(
+            ["silos-streams", "wan", "inherit", "scale", "overload-processor"],
+            Section.All.Where(section => !section.Length.Contains($"--rounds {Rounds.OfPage}")).Select(section => section.Name)
+        );
+
+    /// <summary>The results of a section whose rounds have these ratios.</summary>
+    private static string[] LinesOf(string section, double[] ratios)
+    {
+        if (section == "chains")
+            return [JsonSerializer.Serialize(new Ratios([new("writes/s", 500, "no follower", 1000) { EachRound = ratios }]))];
+        if (section == "feed")
+        {
+            FeedRound[] rounds = [.. ratios.Select(ratio => new FeedRound(new(1, 1), new(ratio, ratio)))];
+            return [JsonSerializer.Serialize(new FeedResult(rounds, 1, 1, 1, new(1, 1, 1, 1, 1)))];
+        }
+        var comparison = Section.All.Single(one => one.Name == section).Comparison!;
+        return
+        [
+            .. from round in ratios.Index()
+            from side in ((string Name, double Rate)[])[(comparison.Own, 1000 * round.Item), (comparison.Others[0], 1000)]
+            select MeasurementJson.Line(new(round.Index + 1, side.Name, "decide", 64, side.Rate))
+        ];
     }
 
     private string PathOf(string file) => Path.Combine(_docs, file);

@@ -11,6 +11,10 @@ public sealed class RoundsTests
     public void The_median_is_in_the_middle(double[] values, double median) => Assert.Equal(median, Rounds.Median(values));
 
     [Fact]
+    public void Every_other_round_goes_backwards() =>
+        Assert.Equal(["abc", "cba", "abc"], Enumerable.Range(1, 3).Select(round => string.Concat(Rounds.InTurn(round, "abc"))));
+
+    [Fact]
     public void There_is_no_median_of_nothing() => Assert.Throws<ArgumentException>(() => Rounds.Median([]));
 
     [Theory]

@@ -19,7 +19,7 @@ internal sealed class ActivationRun(BenchSettings settings, Progress progress) :
         foreach (var way in ways)
             await MeasureAsync(way, new LoadTimes(TimeSpan.Zero, settings.FirstWarmUp / ways.Length), cancellationToken);
         for (var round = 0; round < settings.Rounds; round++)
-            foreach (var way in ways)
+            foreach (var way in Rounds.InTurn(round + 1, ways))
                 Add(
                     Measurement.Of(
                         round,

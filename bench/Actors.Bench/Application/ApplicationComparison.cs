@@ -11,7 +11,7 @@ internal static class ApplicationComparison
         Capacity = "capacity";
 
     /// <summary>In the order of their turns.</summary>
-    public static IReadOnlyList<string> Systems { get; } = [Earlier, WriteOnce, Valkey, Replicated];
+    public static IReadOnlyList<string> Systems { get; } = [WriteOnce, Earlier, Valkey, Replicated];
 
     /// <summary>The writes a second that each system is offered.</summary>
     public static IReadOnlyList<int> Rates { get; } = [1000, 200];

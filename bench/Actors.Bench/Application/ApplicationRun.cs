@@ -35,16 +35,16 @@ internal sealed class ApplicationRun(string[] chosen, BenchSettings settings, Pr
         if (!IsSteady)
             Progress.Say($"Below --seconds {LateWork.TotalSeconds}, the figures may lack late trims and the sweep.");
         string[] systems = [.. ApplicationComparison.Systems.Where(system => chosen is [] || chosen.Contains(system))];
-        await EachRoundAsync(async () =>
-        {
-            foreach (var system in systems)
-                await RunAsync(system, Settings.EmptyPlace("application"), cancellationToken);
-            Array.Reverse(systems);
-        });
+        // A warm-up takes minutes, so the system that ends a round stays for the beginning of the next.
+        var turns = new Queue<(int Round, string System)>(
+            Enumerable.Range(1, Settings.Rounds).SelectMany(round => Rounds.InTurn(round, systems).Select(system => (round, system)))
+        );
+        while (turns.TryPeek(out var next))
+            await RunAsync(next.System, turns, Settings.EmptyPlace("application"), cancellationToken);
         Settings.EmptyPlace("application");
     }
 
-    private async Task RunAsync(string system, string directory, CancellationToken cancellationToken)
+    private async Task RunAsync(string system, Queue<(int Round, string System)> turns, string directory, CancellationToken cancellationToken)
     {
         await using var valkey = system == Valkey ? await ValkeyServers.StartAsync(directory, Progress, cancellationToken) : null;
         await using var postgres =
@@ -64,7 +64,11 @@ internal sealed class ApplicationRun(string[] chosen, BenchSettings settings, Pr
             running,
             new SiloOrder.Large(turn.Way, 256, default, LargeLoad.Fill, SiloVisits.KiB, SiloVisits.Grains)
         );
-        await MeasureAsync(turn);
+        while (turns.TryPeek(out var next) && next.System == system)
+        {
+            Round = turns.Dequeue().Round;
+            await MeasureAsync(turn);
+        }
     }
 
     private async Task WarmUpAsync(Turn turn, TimeSpan atLeast)
@@ -84,7 +88,7 @@ internal sealed class ApplicationRun(string[] chosen, BenchSettings settings, Pr
         await WarmUpAsync(turn, atLeast: awaitsLateWork ? LateWork : TimeSpan.Zero);
         var capacity = await turn.VisitAsync(rate: null, new(TimeSpan.Zero, window), awaitsLateWork);
         Add(capacity, Capacity);
-        var times = new LoadTimes(awaitsLateWork ? LateWork : warmUp, window / RateWindows);
+        var times = new LoadTimes(awaitsLateWork ? LateWork : warmUp / RateWindows, window / RateWindows);
         foreach (var rate in Rates.Where(rate => turn.System != Earlier && rate < capacity.OpsS))
             Add(await turn.VisitAsync(rate, times), LoadOf(rate));
     }

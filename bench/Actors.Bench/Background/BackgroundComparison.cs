@@ -20,9 +20,6 @@ internal static class BackgroundComparison
         Together = "that pass, a scrub and a sweep",
         CatchUp = "a catch-up";
 
-    public const string Now = "this build",
-        Earlier = "0.7";
-
     /// <summary>Stands for the number of callers that use half of the capacity, which each run finds anew.</summary>
     public const int HalfLoad = 0,
         SaturatingCallers = 256;
@@ -47,11 +44,5 @@ internal static class BackgroundComparison
                 .. s_works.Select(work => new Metric($"writes/s, {work}", work, HalfLoad, one => one.OpsS, 0)),
                 new($"s of {Together}, beside {SaturatingCallers} callers", Together, SaturatingCallers, one => one.ReadyS, 1),
             ]
-        )
-        {
-            Further = [new("background", Now, [Earlier], [Idle(CatchUp), Idle(Scan)])],
-        };
-
-    private static Metric Idle(string work) =>
-        new($"s of {work} in an idle cluster", work, 0, one => one.ReadyS, 1, Target.AtMost(new Bound(0.6, Earlier)));
+        );
 }

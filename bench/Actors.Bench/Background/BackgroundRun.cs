@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Actors.Bench.Against;
 using Actors.Bench.Results;
 using Actors.Bench.Storage;
 using Actors.Bench.Systems;
@@ -14,9 +13,6 @@ namespace Actors.Bench.Background;
 internal sealed class BackgroundRun(int states, BenchSettings settings, Progress progress)
     : SiloRun(BackgroundComparison.Comparison, settings, progress)
 {
-    /// <summary>The fewest rounds for a job that ends within seconds, while the nodes still compile its code.</summary>
-    private const int ShortJobRounds = 3;
-
     /// <summary>A sweep that begins by itself would do the work before its window.</summary>
     private static readonly SiloCluster s_silos = Silos with { HasWork = true, Sweeps = false, RepairsOnOrder = true };
 
@@ -24,7 +20,6 @@ internal sealed class BackgroundRun(int states, BenchSettings settings, Progress
 
     public override async Task RunAsync(CancellationToken cancellationToken)
     {
-        await MeasureIdleAsync(cancellationToken);
         var directory = Settings.EmptyPlace("silos");
         await s_silos.FillAsync(directory, new LargeStates(states / 5), cancellationToken);
         await using (var running = await s_silos.StartAsync(directory, cancellationToken))
@@ -36,57 +31,18 @@ internal sealed class BackgroundRun(int states, BenchSettings settings, Progress
                 await PassStatesAsync(running);
                 await CheckStoresAsync(running);
             });
-            await EachRoundAsync(() => PassNodeAsync(running, cancellationToken), ShortJobRounds);
+            await EachRoundAsync(() => PassNodeAsync(running, cancellationToken));
             await EachRoundAsync(() => CatchUpAsync(running));
         }
         Settings.EmptyPlace("silos");
         Settings.EmptyPlace("joiner");
-        Settings.EmptyPlace("earlier");
     }
 
-    /// <summary>Both builds take turns, because the speed of the machine changes. The first pass warms the nodes up.</summary>
-    private async Task MeasureIdleAsync(CancellationToken cancellationToken)
-    {
-        var program = await EarlierBench.BuildAsync(Earlier, Settings.Directory, Progress, cancellationToken);
-        var idle = s_silos with { HasWork = false };
-        using var network = await OwnNetwork.OpenAsync(cancellationToken);
-        await using var earlier = await StartAsync(idle with { Program = program, Apart = network }, Settings.EmptyPlace("earlier"));
-        await using var now = await StartAsync(idle, Settings.EmptyPlace("silos"));
-        (string Name, RunningSystem Silos)[] builds = [(Earlier, earlier), (Now, now)];
-        foreach (var (name, running) in builds)
-            await SyncAsync(name, running, scans: true);
-        await EachRoundAsync(RoundAsync, ShortJobRounds);
-
-        async Task RoundAsync()
-        {
-            foreach (var (name, running) in builds)
-                Add(await SyncAsync(name, running, scans: true), Scan);
-            await Task.WhenAll(builds.Select(build => MissWritesAsync(build.Silos, states)));
-            await Task.WhenAll(builds.Select(build => build.Silos.AwaitIdleAsync()));
-            foreach (var (name, running) in builds)
-                Add(await SyncAsync(name, running, scans: false), CatchUp);
-            Array.Reverse(builds);
-        }
-
-        async Task<RunningSystem> StartAsync(SiloCluster silos, string directory)
-        {
-            await (silos with { Apart = null }).FillAsync(directory, new LargeStates(states), cancellationToken);
-            return await silos.StartAsync(directory, cancellationToken);
-        }
-
-        async Task<Measurement> SyncAsync(string build, RunningSystem running, bool scans)
-        {
-            var sync = await SiloCluster.OrderAsync(running, new SiloOrder.Sync(scans));
-            Progress.Say(FormattableString.Invariant($"{build}: {(scans ? Scan : CatchUp)} took {sync.ReadyS:0.0} s"));
-            return sync with { System = build };
-        }
-    }
-
-    private async Task MissWritesAsync(RunningSystem running, int stored)
+    private async Task MissWritesAsync(RunningSystem running)
     {
         await running.StopAsync(SiloCluster.Faulty);
         await SiloCluster.AwaitAsync(running, 0, SiloSettings.Count - 1);
-        await SiloCluster.OrderAsync(running, new SiloOrder.Change(Round, (states + 9) / 10, stored));
+        await SiloCluster.OrderAsync(running, new SiloOrder.Change(Round, (states + 9) / 10, states / 5));
         running.StartAgain(SiloCluster.Faulty);
         await SiloCluster.AwaitAsync(running, SiloCluster.Faulty, SiloSettings.Count);
     }
@@ -103,7 +59,7 @@ internal sealed class BackgroundRun(int states, BenchSettings settings, Progress
     private async Task CatchUpAsync(RunningSystem running)
     {
         await SiloCluster.OrderAsync(running, new SiloOrder.Sync());
-        await MissWritesAsync(running, states / 5);
+        await MissWritesAsync(running);
         await WriteAsync(running, Settings.FirstWarmUp / 6);
         Add(await BesideAsync(running, CatchUp, () => SiloCluster.OrderAsync(running, new SiloOrder.Sync())), CatchUp);
         Add(await UsualAsync(running), CatchUp);
@@ -115,7 +71,9 @@ internal sealed class BackgroundRun(int states, BenchSettings settings, Progress
         await MeasureAsync(running, Scrub, usual, () => WorkAsync(running, WorkStep.Scrub));
         await MeasureAsync(running, Scan, usual, () => WorkAsync(running, WorkStep.Compare));
         await MeasureAsync(running, Together, usual, () => WorkAsync(running, WorkStep.Together));
-        Add(await BesideAsync(running, Together, () => WorkAsync(running, WorkStep.Together), SaturatingCallers), Together);
+        // This time is compared with no other, and is the longest of the run.
+        if (Round == 1)
+            Add(await BesideAsync(running, Together, () => WorkAsync(running, WorkStep.Together), SaturatingCallers), Together);
     }
 
     private async Task PassStatesAsync(RunningSystem running)

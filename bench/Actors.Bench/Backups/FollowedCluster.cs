@@ -17,7 +17,6 @@ internal sealed class FollowedCluster(RunningSystem running, int states, BenchSe
 
     private const int Callers = 64,
         GrainsPerCaller = 100,
-        Turns = 3,
         Cuts = 7;
 
     /// <summary>An increment costs by the states that have changed, and not by their writes.</summary>
@@ -57,10 +56,19 @@ internal sealed class FollowedCluster(RunningSystem running, int states, BenchSe
         var window = Every * Math.Max(2, Math.Ceiling(settings.Times.Window / Every));
         var (quiet, followed) = (new List<Measurement>(), new List<Measurement>());
         await WriteAsync("warm-up", settings.FirstWarmUp / 2);
-        for (var turn = 0; turn < Math.Max(Turns, settings.Rounds); turn++)
+        for (var round = 1; round <= Math.Max(Rounds.OfPage, settings.Rounds); round++)
+            foreach (var measure in Rounds.InTurn<Func<Task>>(round, [QuietAsync, FollowedAsync]))
+                await measure();
+        return [.. s_grainsPerCaller.Select(LoadOf).SelectMany(FiguresOf)];
+
+        async Task QuietAsync()
         {
             foreach (var each in s_grainsPerCaller)
                 quiet.Add(await WriteAsync("without a follower", window, each));
+        }
+
+        async Task FollowedAsync()
+        {
             await using var follower = new SteppedFollower(settings.EmptyPlace("chain"), cancellationToken);
             await follower.BeginAsync();
             foreach (var each in s_grainsPerCaller)
@@ -73,7 +81,6 @@ internal sealed class FollowedCluster(RunningSystem running, int states, BenchSe
             }
             await follower.EndAsync();
         }
-        return [.. s_grainsPerCaller.Select(LoadOf).SelectMany(FiguresOf)];
 
         Ratio[] FiguresOf(string load)
         {
@@ -87,10 +94,12 @@ internal sealed class FollowedCluster(RunningSystem running, int states, BenchSe
             ];
 
             Ratio Compare(string what, Func<Measurement, double> of, double bound) =>
-                new(what, Median(followed, of), "no follower", Median(quiet, of), bound);
+                new(what, Rounds.Median(Each(followed, of)), "no follower", Rounds.Median(Each(quiet, of)), bound)
+                {
+                    EachRound = [.. Each(followed, of).Zip(Each(quiet, of), (with, without) => with / without)],
+                };
 
-            double Median(List<Measurement> all, Func<Measurement, double> of) =>
-                Rounds.Median(all.Where(one => one.Workload == load).Select(of));
+            IEnumerable<double> Each(List<Measurement> all, Func<Measurement, double> of) => all.Where(one => one.Workload == load).Select(of);
         }
     }
 

@@ -54,7 +54,7 @@ internal sealed class ColdRun(int states, BenchSettings settings, Progress progr
         await EachRoundAsync(async () =>
         {
             foreach (var load in (string[])[Activate, Write])
-            foreach (var way in s_ways)
+            foreach (var way in InTurn(s_ways))
                 Add(await SiloCluster.OrderAsync(running, Order(way, load, Settings.Times)), load);
         });
     }

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Actors.Bench.Load;
+using Actors.Bench.Results;
 using Actors.Bench.Storage;
 using Actors.Bench.Systems;
 
@@ -7,12 +8,12 @@ namespace Actors.Bench.Feeds;
 
 /// <summary>Measures feeds of state. Each part has a new cluster, because the stores note changes for a paused feed too.</summary>
 /// <param name="states">How many states the lists have.</param>
-/// <param name="settings">For how long, and where the data goes.</param>
+/// <param name="settings">How often, for how long, and where the data goes.</param>
 /// <param name="progress">Where to say what is being done.</param>
 internal sealed class FeedRun(int states, BenchSettings settings, Progress progress)
 {
     private readonly SiloCluster _silos = SiloRun.Silos with { Sweeps = false };
-    private readonly LoadTimes _times = new(settings.FirstWarmUp / 2, 2 * settings.Times.Window);
+    private readonly LoadTimes _times = new(settings.FirstWarmUp, 2 * settings.Times.Window);
 
     public async Task<FeedResult> RunAsync(CancellationToken cancellationToken)
     {
@@ -21,33 +22,53 @@ internal sealed class FeedRun(int states, BenchSettings settings, Progress progr
         await using (await PostgresServers.StartAsync(directory, replicates: false, progress, cancellationToken))
         {
             var lists = await ListAsync(Path.Combine(directory, "lists"), cancellationToken);
-            var without = await LoadAsync(Path.Combine(directory, "without"), [], cancellationToken);
-            var with = await LoadAsync(Path.Combine(directory, "with"), [SiloFeeds.Nothing], cancellationToken);
+            var rounds = await CompareAsync(directory, cancellationToken);
             await using var running = await StartAsync(Path.Combine(directory, "paced"), [SiloFeeds.Table], cancellationToken);
             // The pace begins anew after the warm-up: callers that it has held up would catch up during the window.
             await SiloCluster.OrderAsync(running, new SiloOrder.Spread(new(TimeSpan.Zero, _times.WarmUp), null));
             await EachAsync("wait", [SiloFeeds.Table], cancellationToken);
             var paced = await SiloCluster.OrderAsync(
                 running,
-                new SiloOrder.Spread(_times with { WarmUp = settings.Times.WarmUp }, without.PerSecond / 2)
+                new SiloOrder.Spread(_times with { WarmUp = settings.Times.WarmUp }, Rounds.Median(rounds.Select(round => round.Without.PerSecond)) / 2)
             );
-            result = new(without, with, paced.OpsS!.Value, paced.P50Ms!.Value, paced.P99Ms!.Value, lists);
+            result = new(rounds, paced.OpsS!.Value, paced.P50Ms!.Value, paced.P99Ms!.Value, lists);
         }
         Directory.Delete(directory, recursive: true);
         return result;
     }
 
-    private async Task<FeedLoad> LoadAsync(string directory, string[] feeds, CancellationToken cancellationToken)
+    /// <summary>Both clusters run throughout, and take turns: the machine's speed changes, and their processes compile for minutes.</summary>
+    private async Task<List<FeedRound>> CompareAsync(string directory, CancellationToken cancellationToken)
     {
-        await using var running = await StartAsync(directory, feeds, cancellationToken);
-        var writes = (await SiloCluster.OrderAsync(running, new SiloOrder.Spread(_times, null))).OpsS!.Value;
-        var busy = await SiloCluster.OrderAsync(
-            running,
-            new SiloOrder.Write(StoringGrains.WriteOnce, FeedLoad.BusyGrains, _times with { WarmUp = settings.Times.Window })
-        );
-        progress.Say($"{(feeds is [] ? "without" : "with")} a feed: {writes:#,0} writes/s");
-        await EachAsync("wait", feeds, cancellationToken);
-        return new(writes, busy.OpsS!.Value);
+        string[] feeds = [SiloFeeds.Nothing];
+        using var network = await OwnNetwork.OpenAsync(cancellationToken);
+        await using var without = await (_silos with { Apart = network }).StartAsync(Path.Combine(directory, "without"), cancellationToken);
+        await using var with = await StartAsync(Path.Combine(directory, "with"), feeds, cancellationToken);
+        await RoundAsync(0, new(TimeSpan.Zero, settings.FirstWarmUp / 2));
+        var rounds = new List<FeedRound>();
+        while (rounds.Count < settings.Rounds)
+            rounds.Add(await RoundAsync(rounds.Count + 1, settings.Times));
+        return rounds;
+
+        async Task<FeedRound> RoundAsync(int round, LoadTimes times)
+        {
+            var many = await TurnsAsync(round, new SiloOrder.Spread(times, null));
+            var few = await TurnsAsync(round, new SiloOrder.Write(StoringGrains.WriteOnce, FeedLoad.BusyGrains, times));
+            return new(new(many[without], few[without]), new(many[with], few[with]));
+        }
+
+        async Task<Dictionary<RunningSystem, double>> TurnsAsync(int round, SiloOrder order)
+        {
+            var rates = new Dictionary<RunningSystem, double>();
+            foreach (var running in Rounds.InTurn(round, [without, with]))
+            {
+                rates[running] = (await SiloCluster.OrderAsync(running, order)).OpsS!.Value;
+                progress.Say($"{(running == with ? "with" : "without")} a feed: {rates[running]:#,0} writes/s");
+                // Otherwise the feed would catch up during the other cluster's turn.
+                await EachAsync("wait", running == with ? feeds : [], cancellationToken);
+            }
+            return rates;
+        }
     }
 
     private async Task<FeedLists> ListAsync(string directory, CancellationToken cancellationToken)

@@ -43,7 +43,7 @@ internal sealed class HeavyRun(BenchSettings settings, Progress progress) : Silo
                     await SiloCluster.OrderAsync(running, order(way, new(TimeSpan.Zero, warmUp)));
                 await EachRoundAsync(async () =>
                 {
-                    foreach (var way in s_ways)
+                    foreach (var way in InTurn(s_ways))
                         Add(
                             await SiloCluster.OrderAsync(running, order(way, Settings.Times with { WarmUp = Settings.Times.WarmUp / 3 })),
                             workload

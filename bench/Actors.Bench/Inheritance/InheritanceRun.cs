@@ -1,5 +1,4 @@
 using System.Globalization;
-using Actors.Bench.Against;
 using Actors.Bench.Load;
 using Actors.Bench.Results;
 using Actors.Bench.Storage;
@@ -8,14 +7,12 @@ using Actors.Bench.Systems.Actors;
 
 namespace Actors.Bench.Inheritance;
 
-/// <summary>Compares a backup and a restore with PostgreSQL; and the restore, a new disk and an import with release 0.7.</summary>
+/// <summary>Measures a backup and a restore beside those of PostgreSQL, and then a new disk and an import.</summary>
 /// <param name="states">How many states the backup has. The import creates a quarter as many.</param>
 /// <param name="settings">Where the data goes.</param>
 /// <param name="progress">Where to say what is being done.</param>
 internal sealed class InheritanceRun(int states, BenchSettings settings, Progress progress)
 {
-    private const string Release = "0.7";
-
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2);
 
     private readonly string _files = Directory.CreateDirectory(settings.EmptyPlace("inheritance")).FullName;
@@ -27,10 +24,8 @@ internal sealed class InheritanceRun(int states, BenchSettings settings, Progres
     public async Task<Ratios> RunAsync(CancellationToken cancellationToken)
     {
         var silos = SiloRun.Silos with { Sweeps = false };
-        var program = await EarlierBench.BuildAsync(Release, settings.Directory, progress, cancellationToken);
         var backupSeconds = await WriteFilesAsync(silos, cancellationToken);
         var now = await MeasureAsync(silos, cancellationToken);
-        var earlier = await MeasureAsync(silos with { Program = program }, cancellationToken);
         var backupMB = new FileInfo(Backup).Length / 1e6;
         Directory.Delete(_files, recursive: true);
         settings.EmptyPlace("silos");
@@ -39,24 +34,14 @@ internal sealed class InheritanceRun(int states, BenchSettings settings, Progres
         return new([
             new("backup, s", backupSeconds, "pg_dump", dump, 1),
             new("restore, s", now.Restore.Seconds, "pg_restore", restore, 1),
-            .. Compare("restore", now.Restore, earlier.Restore, wallMax: 1 / 3.0, cpuMax: 0.75),
-            .. CompareWrites("restore", now.Restore, earlier.Restore, 1.5),
-            .. Compare("new disk", now.NewDisk, earlier.NewDisk, wallMax: 1 / 3.0, cpuMax: 0.75),
-            .. CompareWrites("new disk", now.NewDisk, earlier.NewDisk, 3.5),
-            .. Compare("import", now.Import, earlier.Import, wallMax: 0.5, cpuMax: 1),
+            new("restore, CPU s", now.Restore.CpuSeconds),
+            new("restore, MB that a node writes", now.Restore.WrittenMB, "the backup", backupMB, 1.5),
+            new("new disk, s", now.NewDisk.Seconds),
+            new("new disk, CPU s", now.NewDisk.CpuSeconds),
+            new("new disk, MB that a node writes", now.NewDisk.WrittenMB, "the backup", backupMB, 3.5),
+            new("import, s", now.Import.Seconds),
+            new("import, CPU s", now.Import.CpuSeconds),
         ]);
-
-        static Ratio[] Compare(string step, Cost now, Cost earlier, double wallMax, double cpuMax) =>
-            [
-                new($"{step}, s", now.Seconds, Release, earlier.Seconds, wallMax),
-                new($"{step}, CPU s", now.CpuSeconds, Release, earlier.CpuSeconds, cpuMax),
-            ];
-
-        Ratio[] CompareWrites(string step, Cost now, Cost earlier, double bound) =>
-            [
-                new($"{step}, MB that a node writes", now.WrittenMB, Release, earlier.WrittenMB, 1),
-                new($"{step}, MB that a node writes", now.WrittenMB, "the backup", backupMB, bound),
-            ];
     }
 
     private async Task<(double Dump, double Restore)> MeasurePostgresAsync(CancellationToken cancellationToken)
@@ -84,7 +69,6 @@ internal sealed class InheritanceRun(int states, BenchSettings settings, Progres
 
     private async Task<(Cost Restore, Cost NewDisk, Cost Import)> MeasureAsync(SiloCluster silos, CancellationToken cancellationToken)
     {
-        var tool = Path.GetFullPath(Path.GetRelativePath(typeof(InheritanceRun).Assembly.Location, BenchOptions.Tool), silos.Program);
         await using var running = await silos.StartAsync(settings.EmptyPlace("silos"), cancellationToken);
         await SiloCluster.AwaitFormatAsync(cancellationToken);
         var restore = await RunAsync("restore", Backup);
@@ -99,7 +83,7 @@ internal sealed class InheritanceRun(int states, BenchSettings settings, Progres
             progress.Say($"actors {string.Join(' ', arguments)}");
             var node = running.ProcessIds[SiloCluster.Faulty];
             var (cpu, tools, before) = (new CpuMeter(running.ProcessIds), CpuSecondsOfEndedChildren(), WrittenMB(node));
-            var (seconds, _) = await Tool.MeasureAsync(SiloCluster.ToolCommand(arguments, tool), cancellationToken);
+            var (seconds, _) = await SiloCluster.ToolAsync(arguments, cancellationToken);
             // The compactions that follow count too.
             for (var last = double.MinValue; WrittenMB(node) > last + 1; await Task.Delay(Pause, cancellationToken))
                 last = WrittenMB(node);

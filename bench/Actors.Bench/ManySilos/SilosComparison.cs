@@ -22,7 +22,7 @@ internal static class SilosComparison
         {
             Further =
             [
-                .. many == few ? [] : (Comparison[])[WithOthers(many)],
+                .. many == few ? [] : (Comparison[])[WithPostgres(many)],
                 WithEarlier(NameOf(Own, few), NameOf(SilosPlan.Earlier, few)),
                 WithEarlier(NameOf(Own, 3, SilosPart.Nodes), NameOf(SilosPlan.Earlier, 3, SilosPart.Nodes)),
                 new("", Own, [SilosPlan.Postgres], [.. Starts()]),
@@ -34,9 +34,6 @@ internal static class SilosComparison
     /// <summary>What the tables call a cluster.</summary>
     public static string NameOf(string system, int silos, SilosPart part = SilosPart.Guests) =>
         $"{silos} {(part == SilosPart.Nodes ? "nodes" : "guests")}{(system == Own ? "" : $", {system}")}";
-
-    /// <summary>The loads that the other systems get with many guests. An earlier release takes long for the others.</summary>
-    public static bool IsCompared(GuestLoad load) => load.Operation is Operation.MapChange or Operation.Reminder;
 
     /// <param name="few">The smallest cluster. If it was not measured, the targets that need it get no verdict.</param>
     private static IEnumerable<Metric> Scaling(string many, string few)
@@ -57,22 +54,20 @@ internal static class SilosComparison
         yield return Bytes(Occurrence, Occurrence);
     }
 
-    private static Comparison WithOthers(int guests)
+    private static Comparison WithPostgres(int guests)
     {
         var postgres = NameOf(SilosPlan.Postgres, guests);
         return new(
             "",
             NameOf(Own, guests),
-            [NameOf(SilosPlan.Earlier, guests), postgres],
+            [postgres],
             [
-                .. from load in GuestLoad.All.Where(IsCompared)
-                let aim = load is { Operation: Operation.Reminder, IsPaced: false } ? Target.AtLeast(new Bound(1, postgres)) : null
+                .. from load in GuestLoad.All.Where(load => load.Operation == Operation.Reminder)
+                let aim = load.IsPaced ? null : Target.AtLeast(new Bound(1, postgres))
                 select Speed(load) with
                 {
                     Aim = aim,
                 },
-                Syncs(Occurrence, Occurrence),
-                Bytes(Occurrence, Occurrence),
             ]
         );
     }

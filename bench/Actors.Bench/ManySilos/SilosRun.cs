@@ -35,37 +35,17 @@ internal sealed class SilosRun(SilosPlan plan, BenchSettings settings, Progress 
     {
         var (part, (few, many)) = (SilosPart.Guests, (plan.Guests[0], plan.Guests[^1]));
         await using (var earlier = await StartAsync(SilosPlan.Earlier, part, token))
+        await using (var own = (await StartAsync(Own, part, token))!)
         {
-            await using (var own = (await StartAsync(Own, part, token))!)
+            await MeasureRatesAsync(earlier is null ? [own] : [own, earlier], few, part);
+            await MeasureScheduleAsync(own);
+            foreach (var guests in plan.Guests.Skip(1))
             {
-                await MeasureRatesAsync(earlier is null ? [own] : [own, earlier], few, part);
+                await MeasureRatesAsync([own], guests, part);
                 await MeasureScheduleAsync(own);
-                foreach (var guests in plan.Guests.Skip(1))
-                {
-                    await MeasureRatesAsync([own], guests, part);
-                    await MeasureScheduleAsync(own);
-                }
             }
-            if (earlier is not null && many > few)
-                await MeasureBeforeAsync(earlier, many);
         }
         await EachAsync(part, [SilosPlan.Postgres], (postgres, _) => MeasureRatesAsync([postgres], many, part), token);
-    }
-
-    /// <summary>One round. With many guests, the calls of the earlier release may time out: its figures are then left out.</summary>
-    private async Task MeasureBeforeAsync(GuestCluster earlier, int guests)
-    {
-        try
-        {
-            await earlier.GrowAsync(guests);
-            await MeasureScheduleAsync(earlier);
-            foreach (var load in GuestLoad.All.Where(IsCompared))
-                await MeasureAsync(1, NameOf(earlier.Name, guests), earlier, load);
-        }
-        catch (BenchException failure)
-        {
-            progress.Say(failure.Message);
-        }
     }
 
     /// <summary>The clusters take turns at each load, and every other round goes backwards.</summary>
@@ -83,7 +63,7 @@ internal sealed class SilosRun(SilosPlan plan, BenchSettings settings, Progress 
         }
         for (var round = 1; round <= settings.Rounds; round++)
             foreach (var load in loads)
-            foreach (var cluster in round % 2 == 1 ? clusters : Enumerable.Reverse(clusters))
+            foreach (var cluster in Rounds.InTurn(round, clusters))
                 await MeasureAsync(round, NameOf(cluster.Name, silos, part), cluster, load);
     }
 

@@ -69,14 +69,15 @@ internal sealed record OverloadRow(string System, CallKind Kind, int Bytes, doub
         );
 
     /// <summary>Those of <see cref="OverloadResult.Columns"/>, and whether the target is reached.</summary>
-    public string[] Cells() =>
+    /// <param name="withShare">False leaves the share empty: it is a ratio from one round.</param>
+    public string[] Cells(bool withShare = true) =>
         [
             System,
             Kind.ToString().ToLowerInvariant() + (Bytes > 0 ? $", {Bytes / 1000} KB" : ""),
             Times is null ? $"{Number(Calls, 0)} at once" : FormattableString.Invariant($"{Times} × for {Seconds} s"),
             Cell(Capacity, Capacity < 100 ? 1 : 0),
             Cell(Result?.Goodput, Capacity < 100 ? 1 : 0),
-            Cell(Result?.Goodput / Capacity, 2),
+            withShare ? Cell(Result?.Goodput / Capacity, 2) : "",
             Cell(Result?.Confirmed),
             Cell(Result?.Shed),
             Cell(Result?.Failures.Values.Sum()),

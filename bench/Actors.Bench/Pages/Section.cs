@@ -19,37 +19,38 @@ namespace Actors.Bench.Pages;
 /// <summary>A measured section of docs/benchmarks.md.</summary>
 /// <param name="Name">Its name in the page, and that of the file with its results.</param>
 /// <param name="Arguments">The arguments of the run that measures it.</param>
-/// <param name="Length">The rounds and their length, unless the command line sets any. All sections must fit into two hours.</param>
+/// <param name="Length">The rounds and their length, unless the command line sets any. All sections must fit into 135 minutes.</param>
 /// <param name="Figures">Turns the lines of JSON of that run into Markdown, without targets.</param>
 /// <param name="Comparison">What it compares, if it has rounds.</param>
 internal sealed record Section(string Name, string Arguments, string Length, Func<string[], string> Figures, Comparison? Comparison = null)
 {
-    private const string Quick = "--quick",
-        ThreeRounds = "--rounds 3 --seconds 2 --warm-up 40";
+    private const string ThreeRounds = "--rounds 3 --seconds 2 --warm-up 40",
+        ThreeQuickRounds = "--rounds 3 --seconds 2 --warm-up 30",
+        TooFewRounds = "This run has too few rounds for a ratio.";
 
     public static IReadOnlyList<Section> All { get; } =
     [
         Compared(SystemComparison.Comparison, "--workload decide race read firstread append failover", ThreeRounds),
         Compared(StorageComparison.Comparison, "--storage --layout nodes", ThreeRounds),
-        Compared(ApplicationComparison.Comparison, "--application", "--rounds 1 --seconds 30"),
+        Compared(ApplicationComparison.Comparison, "--application", "--rounds 3 --seconds 30 --warm-up 240"),
         Compared(HeavyComparison.Comparison, "--heavy", ThreeRounds),
         Compared(ColdComparison.Comparison, "--cold 10000000", ThreeRounds),
-        Compared(BackgroundComparison.Comparison, "--background 100000", "--rounds 1"),
-        Compared(GuestComparison.Comparison, "--storage --layout guests", "--rounds 1"),
+        Compared(BackgroundComparison.Comparison, "--background 30000", "--rounds 3 --seconds 3 --warm-up 40"),
+        Compared(GuestComparison.Comparison, "--storage --layout guests", "--rounds 3 --seconds 2"),
         Silos("silos", "guests", "--rounds 3 --seconds 1 --warm-up 24"),
         Silos("silos-nodes", "nodes", "--rounds 3 --seconds 1 --warm-up 24"),
-        Silos("silos-reminders", "reminders", "--rounds 2"),
+        Silos("silos-reminders", "reminders", "--rounds 3"),
         Silos("silos-streams", "streams", ""),
-        Compared(ActivationComparison.Comparison, "--activations", Quick),
-        Compared(StreamComparison.Comparison, "--streams", Quick),
-        Compared(TlsComparison.Comparison, "--tls", Quick),
-        Compared(PlaceComparison.Comparison, "--wan", Quick),
-        Single<Ratios>("inherit", "400000"),
+        Compared(ActivationComparison.Comparison, "--activations", ThreeQuickRounds),
+        Compared(StreamComparison.Comparison, "--streams", ThreeQuickRounds),
+        Compared(TlsComparison.Comparison, "--tls", ThreeQuickRounds),
+        Compared(PlaceComparison.Comparison, "--wan", "--rounds 1 --seconds 3 --warm-up 15"),
+        Single<Ratios>("inherit", "200000"),
         Single<Ratios>("chains", "200000 --part writes revert", "--rounds 3"),
         Single<ScaleResult>("scale", "2000"),
-        Single<FeedResult>("feed", "100000"),
+        Single<FeedResult>("feed", "100000", "--rounds 3 --seconds 4 --warm-up 40"),
         new("overload-processor", "--overload processor --on nodes redis", "--warm-up 15", lines =>
-            Table(OverloadResult.Columns, Read<OverloadResult>(lines).Rows.Select(row => row.Cells()))
+            Table(OverloadResult.Columns, Read<OverloadResult>(lines).Rows.Select(row => row.Cells(withShare: false)))
         )
         {
             Picture = lines => (GoodputPlot.Title, $"{GoodputPlot.Draw(Read<OverloadResult>(lines))}"),
@@ -62,12 +63,15 @@ internal sealed record Section(string Name, string Arguments, string Length, Fun
     public string FileName => $"{Name}.jsonl";
 
     private static Section Compared(Comparison comparison, string arguments, string length) =>
-        new(
-            comparison.Name,
-            arguments,
-            length,
-            lines => string.Join("\n\n", Report.Numbers(comparison, [.. lines.Select(MeasurementJson.Read)]).Select(Tables.Markdown)),
-            comparison
+        new(comparison.Name, arguments, length, lines => TablesOf(comparison, lines), comparison);
+
+    private static string TablesOf(Comparison comparison, string[] lines) =>
+        string.Join(
+            "\n\n",
+            Report
+                .Numbers(comparison, [.. lines.Select(MeasurementJson.Read)], Rounds.OfPage)
+                .Select(Tables.Markdown)
+                .DefaultIfEmpty(TooFewRounds)
         );
 
     private static Section Silos(string name, string part, string length) =>
@@ -78,9 +82,9 @@ internal sealed record Section(string Name, string Arguments, string Length, Fun
 
     private static T Read<T>(string[] lines) => JsonSerializer.Deserialize<T>(lines.Single())!;
 
-    private static string Table(IFigures result) => Table(result.Figures(), result.Rows());
+    private static string Table(IFigures result) => Table(result.Figures(), result.PageRows());
 
     /// <summary>The first columns of the rows, which come before those of the target.</summary>
     private static string Table(string[] columns, IEnumerable<string[]> rows) =>
-        Tables.Markdown(Tables.Create(columns, rows.Select(row => row.Take(columns.Length))));
+        Tables.Markdown(Tables.WithoutEmptyColumns(columns, [.. rows]));
 }

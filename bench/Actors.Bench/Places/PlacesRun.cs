@@ -23,7 +23,7 @@ internal sealed class PlacesRun(IReadOnlyList<IPlacedSystem> systems, BenchSetti
             progress.Say($"{system.Name}: {await system.VersionAsync(cancellationToken)}");
         var network = await DelayedNetwork.OpenAsync(PlaceComparison.Even, cancellationToken);
         for (var round = 0; round < settings.Rounds; round++)
-            foreach (var system in systems)
+            foreach (var system in Rounds.InTurn(round + 1, systems))
                 await RunAsync(system, network, round, cancellationToken);
     }
 

@@ -8,4 +8,7 @@ internal interface IFigures
 
     /// <summary>These columns, the target, and whether it is reached.</summary>
     IReadOnlyList<string[]> Rows();
+
+    /// <summary>The same without the ratios that have fewer rounds than <see cref="Rounds.OfPage"/>.</summary>
+    IReadOnlyList<string[]> PageRows() => Rows();
 }

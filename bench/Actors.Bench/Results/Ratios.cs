@@ -8,12 +8,18 @@ internal sealed record Ratios([property: JsonPropertyName("figures")] IReadOnlyL
 {
     public string[] Figures() => ["what", "measured", "compared with", "baseline", "ratio"];
 
-    public IReadOnlyList<string[]> Rows() =>
+    public IReadOnlyList<string[]> Rows() => Rows(roundsMin: 1);
+
+    public IReadOnlyList<string[]> PageRows() => Rows(Rounds.OfPage);
+
+    private IReadOnlyList<string[]> Rows(int roundsMin) =>
         [
             .. from one in All
-            let decimals = one.Other < 100 ? 1 : 0
-            let ratio = Row("", one.Measured / one.Other, 2, one.Bound, one.AtLeast)[1..]
-            select (string[])[one.What, Number(one.Measured, decimals), one.Beside, Number(one.Other, decimals), .. ratio],
+            let decimals = (one.Other ?? one.Measured) < 100 ? 1 : 0
+            let rounds = one.EachRound ?? (one.Other is { } other ? [one.Measured / other] : [])
+            let ratio = rounds.Count < roundsMin ? ["", "", ""] : RatioRow("", rounds, one.Bound, one.AtLeast)[1..]
+            let baseline = one.Other is { } other ? Number(other, decimals) : ""
+            select (string[])[one.What, Number(one.Measured, decimals), one.Beside, baseline, .. ratio],
         ];
 }
 
@@ -21,14 +27,19 @@ internal sealed record Ratios([property: JsonPropertyName("figures")] IReadOnlyL
 /// <param name="What">Its name and unit.</param>
 /// <param name="Measured">The number.</param>
 /// <param name="Beside">The name of the other one.</param>
-/// <param name="Other">The other one.</param>
+/// <param name="Other">The other one; null if there is none.</param>
 /// <param name="Bound">The target of their ratio.</param>
 /// <param name="AtLeast">Whether the target is a lower bound.</param>
 internal sealed record Ratio(
     [property: JsonPropertyName("what")] string What,
     [property: JsonPropertyName("measured")] double Measured,
-    [property: JsonPropertyName("beside")] string Beside,
-    [property: JsonPropertyName("other")] double Other,
-    [property: JsonPropertyName("bound")] double Bound,
+    [property: JsonPropertyName("beside")] string Beside = "",
+    [property: JsonPropertyName("other")] double? Other = null,
+    [property: JsonPropertyName("bound")] double Bound = 0,
     [property: JsonPropertyName("at_least")] bool AtLeast = false
-);
+)
+{
+    /// <summary>The ratio in each round, if the two numbers are medians; null for a single measurement.</summary>
+    [JsonPropertyName("rounds")]
+    public IReadOnlyList<double>? EachRound { get; init; }
+}

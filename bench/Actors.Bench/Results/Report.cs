@@ -32,14 +32,17 @@ internal static class Report
         };
 
     /// <summary>All numbers, and ours in times of each other system's.</summary>
-    public static IEnumerable<Table> Numbers(Comparison comparison, IReadOnlyList<Measurement> all) =>
+    /// <param name="roundsMin">A ratio with fewer rounds is left out.</param>
+    public static IEnumerable<Table> Numbers(Comparison comparison, IReadOnlyList<Measurement> all, int roundsMin = 1) =>
         from part in Parts(comparison, all)
         let others = part.Comparison.Others
         let medians = part.Comparison.ShowsOnlyRatios ? [] : others.Prepend(part.Comparison.Own)
-        select Results.Tables.Create(
-            ["what", .. medians, .. others.Select(other => $"× {other}")],
-            part.Rows.Select(row => part.Comparison.ShowsOnlyRatios ? [row.Numbers[0], .. row.Numbers.TakeLast(others.Count)] : row.Numbers)
-        );
+        let rows = part
+            .Rows.Select(row => row.NumbersOf(roundsMin))
+            .Select(row => part.Comparison.ShowsOnlyRatios ? [row[0], .. row.TakeLast(others.Count)] : row)
+        let table = Results.Tables.WithoutEmptyColumns(["what", .. medians, .. others.Select(other => $"× {other}")], [.. rows])
+        where table.Columns.Count > 1
+        select table;
 
     /// <summary>A table is left out if nothing of it was measured.</summary>
     private static IEnumerable<(Comparison Comparison, IReadOnlyList<ResultRow> Rows)> Parts(

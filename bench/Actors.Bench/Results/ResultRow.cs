@@ -33,12 +33,15 @@ internal sealed class ResultRow
 
     /// <summary>The name, the median of each system, and our number in times of each other's with the spread over the rounds. A number of
     /// ours that is compared with none has its spread itself.</summary>
-    public IReadOnlyList<string> Numbers =>
+    public IReadOnlyList<string> Numbers => NumbersOf(roundsMin: 1);
+
+    /// <summary><see cref="Numbers"/>, with an empty cell for each ratio that has fewer rounds.</summary>
+    public IReadOnlyList<string> NumbersOf(int roundsMin) =>
         [
             _metric.What,
             _others.All(other => other.Count == 0) ? Rounds.Spread([.. _own.Values], Format) : Median(_own),
             .. _others.Select(Median),
-            .. _others.Select(other => Rounds.Spread([.. Times(other).Values], Ratio)),
+            .. _others.Select(Times).Select(times => times.Count < roundsMin ? "" : Rounds.Spread([.. times.Values], Ratio)),
         ];
 
     /// <summary>The name, the target and whether it is reached; null if there is no target, or it cannot be told.</summary>

@@ -5,6 +5,13 @@ namespace Actors.Bench.Results;
 /// <summary>The same number of all rounds.</summary>
 internal static class Rounds
 {
+    /// <summary>The page shows no ratio from fewer rounds. One round may compare a warm process with one that still compiles.</summary>
+    public const int OfPage = 3;
+
+    /// <summary>Every other round goes backwards, so that no side always inherits another's late work, or runs the colder code.</summary>
+    /// <param name="round">Which round, from 1.</param>
+    public static IEnumerable<T> InTurn<T>(int round, IEnumerable<T> sides) => round % 2 == 1 ? sides : sides.Reverse();
+
     /// <summary>The middle one; of an even number, the mean of the two in the middle.</summary>
     /// <exception cref="ArgumentException">There are none.</exception>
     public static double Median(IEnumerable<double> values)

@@ -18,6 +18,12 @@ internal static class Tables
         return table;
     }
 
+    public static Table WithoutEmptyColumns(IReadOnlyList<string> columns, IReadOnlyList<IReadOnlyList<string>> rows)
+    {
+        int[] filled = [.. Enumerable.Range(0, columns.Count).Where(column => rows.Any(row => row[column] != ""))];
+        return Create(filled.Select(column => columns[column]), rows.Select(row => filled.Select(column => row[column])));
+    }
+
     public static void Write(Table table, TextWriter output) => Write(table, output, WidthWhenRedirected);
 
     /// <summary>The table as Markdown.</summary>

@@ -13,5 +13,9 @@ internal static class TargetRows
             (atLeast ? measured >= bound : measured <= bound) ? "yes" : "no",
         ];
 
+    /// <summary>The median of a ratio with its range. The target is one for the median.</summary>
+    public static string[] RatioRow(string what, IReadOnlyList<double> rounds, double bound, bool atLeast) =>
+        [what, Rounds.Spread(rounds, "N2"), .. Row(what, Rounds.Median(rounds), 2, bound, atLeast)[2..]];
+
     public static string Number(double number, int decimals) => number.ToString($"N{decimals}", CultureInfo.InvariantCulture);
 }

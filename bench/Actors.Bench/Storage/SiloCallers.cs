@@ -54,7 +54,7 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
             SiloOrder.Scatter scatter => Cold.ScatterAsync(scatter, cancellationToken),
             SiloOrder.Begin begin => Open.BeginAsync(begin, cancellationToken),
             SiloOrder.End => Open.EndAsync(),
-            SiloOrder.Sync sync => services.GetRequiredService<SiloRepairs>().SyncAsync(sync.Scans, cancellationToken),
+            SiloOrder.Sync => services.GetRequiredService<SiloRepairs>().SyncAsync(scans: false, cancellationToken),
             SiloOrder.Work work => Work.RunAsync(work, cancellationToken),
             SiloOrder.Saturate closed => services.GetRequiredService<SiloOverload>().RunAsync(closed, cancellationToken),
             SiloOrder.Offer open => services.GetRequiredService<SiloOverload>().RunAsync(open, cancellationToken),

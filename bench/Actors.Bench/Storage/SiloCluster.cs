@@ -121,9 +121,8 @@ internal sealed record SiloCluster(string Program) : IServers
     public static Task<string> ToolOutputAsync(string[] arguments, CancellationToken cancellationToken) =>
         Tool.RunAsync("dotnet", ToolCommand(arguments), "actors", "dotnet build src/Actors.Tool -c Release", cancellationToken);
 
-    /// <param name="tool">The build of <c>actors</c>; null for this one.</param>
-    public static string[] ToolCommand(string[] arguments, string? tool = null) =>
-        [tool ?? BenchOptions.Tool, .. arguments, "--node", SiloSettings.LoopbackOf(0), "--connect-timeout", "60"];
+    private static string[] ToolCommand(string[] arguments) =>
+        [BenchOptions.Tool, .. arguments, "--node", SiloSettings.LoopbackOf(0), "--connect-timeout", "60"];
 
     /// <summary>Starts a fourth node, which waits to be added.</summary>
     public Task<RunningSystem> StartJoinerAsync(string directory, CancellationToken cancellationToken) =>

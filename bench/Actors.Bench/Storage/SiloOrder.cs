@@ -78,7 +78,7 @@ internal abstract record SiloOrder
     public sealed record End : SiloOrder;
 
     /// <summary>Waits until all nodes are in sync. Measures that time.</summary>
-    public sealed record Sync(bool Scans = false) : SiloOrder;
+    public sealed record Sync : SiloOrder;
 
     /// <summary>Makes calls in a closed loop.</summary>
     public sealed record Saturate(CallKind Kind, int Bytes, int Callers, LoadTimes Times) : SiloOrder;

@@ -16,13 +16,16 @@ internal abstract class SiloRun(Comparison comparison, BenchSettings settings, P
     protected Progress Progress => progress;
 
     /// <summary>The present round, from 1.</summary>
-    protected int Round { get; private set; }
+    protected int Round { get; set; }
 
-    protected async Task EachRoundAsync(Func<Task> measure, int atLeast = 1)
+    protected async Task EachRoundAsync(Func<Task> measure)
     {
-        for (Round = 1; Round <= Math.Max(atLeast, settings.Rounds); Round++)
+        for (Round = 1; Round <= settings.Rounds; Round++)
             await measure();
     }
+
+    /// <summary>The order of the present round.</summary>
+    protected IEnumerable<T> InTurn<T>(IEnumerable<T> sides) => Rounds.InTurn(Round, sides);
 
     /// <summary>Records a measurement of the present round.</summary>
     protected void Add(Measurement one, string workload)

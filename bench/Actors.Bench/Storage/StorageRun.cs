@@ -34,8 +34,9 @@ internal sealed class StorageRun(StoredGrains stored, Layout[] layouts, BenchSet
             await MeasurePlacesAsync(cancellationToken);
         }
         if (layouts.Contains(Layout.Guests))
-            await EachRoundAsync(() => MeasureGuestsAsync(filled, cancellationToken));
+            await MeasureGuestsAsync(filled, cancellationToken);
         Settings.EmptyPlace("silos");
+        Settings.EmptyPlace("silos-apart");
     }
 
     private async Task MeasureNodesAsync(string filled, CancellationToken cancellationToken)
@@ -54,23 +55,32 @@ internal sealed class StorageRun(StoredGrains stored, Layout[] layouts, BenchSet
         Settings.EmptyPlace("postgres");
     }
 
-    /// <summary>Both layouts begin with the same stores, and get the same orders.</summary>
+    /// <summary>Both layouts begin with the same stores, run throughout, and take turns at each load. In their first minutes, the
+    /// processes compile their code and sweep their stores, which costs a lone caller most of its rate.</summary>
     private async Task MeasureGuestsAsync(string filled, CancellationToken cancellationToken)
     {
-        foreach (var layout in Enum.GetValues<Layout>())
+        using var network = await OwnNetwork.OpenAsync(cancellationToken);
+        await using var nodes = await stored.StartAsync(Silos with { Apart = network }, filled, cancellationToken);
+        await using var guests = await stored.StartAsync(Silos with { Layout = Layout.Guests }, filled, cancellationToken);
+        RunningSystem[] sides = [nodes, guests];
+        foreach (var running in sides)
+            await stored.WarmUpAsync(running, Own, Settings.FirstWarmUp / 3);
+        foreach (var grains in Enumerable.Reverse(GrainCounts))
+        foreach (var running in sides)
+            await WarmUpAsync(running, Own, grains, Settings.FirstWarmUp / 4);
+        await EachRoundAsync(async () =>
         {
-            var system = layout == Layout.Guests ? GuestComparison.OnGuests : GuestComparison.OnNodes;
-            await using var running = await stored.StartAsync(Silos with { Layout = layout }, filled, cancellationToken);
-            await stored.WarmUpAsync(running, Own, Settings.FirstWarmUp / 2);
-            await WarmUpAsync(running, Own, GrainCounts[^1], Settings.FirstWarmUp / 2);
             foreach (var grains in GrainCounts)
                 await MeasureAsync(Writing(Own, grains), Write);
-            await MeasureAsync(stored.Activation(Own, Round), Activate);
+        });
+        await EachRoundAsync(() => MeasureAsync(stored.Activation(Own, Round), Activate));
 
-            async Task MeasureAsync(SiloOrder order, string workload)
+        async Task MeasureAsync(SiloOrder order, string workload)
+        {
+            foreach (var running in InTurn(sides))
             {
                 var one = await SiloCluster.OrderAsync(running, order with { Processes = running.ProcessIds });
-                Add(one with { System = system }, workload);
+                Add(one with { System = running == guests ? GuestComparison.OnGuests : GuestComparison.OnNodes }, workload);
             }
         }
     }
@@ -85,13 +95,13 @@ internal sealed class StorageRun(StoredGrains stored, Layout[] layouts, BenchSet
         await EachRoundAsync(async () =>
         {
             foreach (var grains in GrainCounts)
-            foreach (var way in ways)
+            foreach (var way in InTurn(ways))
                 Add(await WriteAsync(running, way, grains), Write);
         });
         // After the writes, which would otherwise meet more active grains in each round.
         await EachRoundAsync(async () =>
         {
-            foreach (var way in s_activated)
+            foreach (var way in InTurn(s_activated))
                 Add(await SiloCluster.OrderAsync(running, stored.Activation(way, Round)), Activate);
         });
     }
@@ -101,8 +111,11 @@ internal sealed class StorageRun(StoredGrains stored, Layout[] layouts, BenchSet
     {
         await EachRoundAsync(async () =>
         {
-            Progress.Say($"{await disk.SlowWhileAsync(() => MeasureAsync(Faulty, Slow)):N0} syncs were slow");
-            await MeasureAsync(Well, Write);
+            foreach (var system in InTurn([Faulty, Well]))
+                if (system == Well)
+                    await MeasureAsync(Well, Write);
+                else
+                    Progress.Say($"{await disk.SlowWhileAsync(() => MeasureAsync(Faulty, Slow)):N0} syncs were slow");
         });
         running.Kill(SiloCluster.Faulty);
         for (var node = 0; node < SiloCluster.Faulty; node++)

@@ -41,7 +41,7 @@ internal sealed class StoredGrains(int count, BenchSettings settings, Progress p
     /// <summary>Starts silos on a copy of filled stores.</summary>
     public async Task<RunningSystem> StartAsync(SiloCluster silos, string filled, CancellationToken cancellationToken)
     {
-        var directory = settings.EmptyPlace("silos");
+        var directory = settings.EmptyPlace(silos.Apart is null ? "silos" : "silos-apart");
         await Tool.RunAsync("cp", ["--archive", filled, directory], "cp", "apt-get install coreutils", cancellationToken);
         return await silos.StartAsync(directory, cancellationToken);
     }

@@ -31,7 +31,7 @@ internal sealed class StreamRun(BenchSettings settings, Progress progress) : Com
         for (var round = 0; round < settings.Rounds; round++)
             foreach (var size in StreamComparison.Sizes)
             foreach (var producers in StreamComparison.Producers)
-            foreach (var provider in providers)
+            foreach (var provider in Rounds.InTurn(round + 1, providers))
                 Add(
                     Measurement.Of(
                         round,
