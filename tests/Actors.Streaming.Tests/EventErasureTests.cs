@@ -71,6 +71,39 @@ public sealed class EventErasureTests
         Assert.Equal([1, 2], await ReadAsync(one, from: 1));
     }
 
+    /// <summary>Two silos deliver a queue while the list of silos changes, and either may be the one that goes on.</summary>
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task An_agent_that_is_behind_the_trim_of_another_skips_no_undelivered_event()
+    {
+        await using var behind = Start();
+        await behind.NextAsync();
+        behind.Log.Follow(false);
+        await using var one = new QueueAgent(_registers, _options);
+        await SendAsync(one, A, 0, 3);
+        await one.ReadAsync(3);
+        Assert.Equal([0, 1], Take(one.Cache.GetCacheCursor(A, Token(0)), 2));
+        await EraseAsync(one);
+        Assert.Equal(1, await FloorAsync());
+
+        var read = new List<int>();
+        while (behind.Cache.End < EventPosition.Of(3))
+            read.AddRange((await behind.NextAsync()).SelectMany(events => events.GetEvents<int>()).Select(each => each.Item1));
+
+        Assert.Equal([1, 2], read);
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task The_last_slots_stay_and_are_named_while_a_silo_of_0_8_may_read_them()
+    {
+        await using var one = new QueueAgent(new SiloRegisters { Registers = _registers, Format = 15 }, _options, recordsBy: _time);
+        await SendAsync(one, A, 0, 1);
+        await one.ReadAsync(1);
+
+        Assert.Contains("until format 16 begins", (await EraseAsync(one))!.Reason, StringComparison.Ordinal);
+
+        Assert.Equal(0, await FloorAsync());
+    }
+
     [Fact(Timeout = Hang.AfterMs)]
     public async Task The_retention_of_an_idle_queue_ends()
     {

@@ -1,4 +1,5 @@
 using Actors.Operations;
+using Actors.Protocol.Node.Identity;
 using Actors.Streaming.Queues;
 
 namespace Actors.Streaming.Agents;
@@ -44,11 +45,14 @@ internal sealed class EventErasure(
         }
         if (await log.Tail.FindLastAsync(needed, cancellationToken).ConfigureAwait(false) is not { } expired)
             return needed > last ? null : WhyKept(recorded, behind);
+        // After a trim, a reader of 0.8 skips a whole window, with the undelivered events in it.
+        if (log.Format < FormatRange.V16)
+            return Kept($"The last {QueueLog.Window:N0} slots of a queue stay until format {FormatRange.V16} begins. Finish the upgrade.");
         // From this slot on, each repetition of the trimmed entries is expired, so no reader has to recognise it.
         var safe = expired + 1 + QueueLog.Window;
         await log.Tail.PadAsync(safe, cancellationToken).ConfigureAwait(false);
         (recorded, needed) = await RecordAsync().ConfigureAwait(false);
-        // A reader that cannot judge an entry skips a whole window, and so would lose events that are kept.
+        // A reader skips all up to an entry that it cannot judge, and so would lose events that are kept.
         var floor = Math.Min(expired + 1, await log.Tail.FindNeededAsync(needed, safe, cancellationToken).ConfigureAwait(false));
         await log.Tail.TrimAsync(floor, cancellationToken).ConfigureAwait(false);
         return floor > last ? null : WhyKept(recorded, behind);

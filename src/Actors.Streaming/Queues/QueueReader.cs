@@ -89,7 +89,7 @@ internal sealed class QueueReader(LogSlots log, QueueLog queue)
         return slots;
     }
 
-    /// <summary>Goes to the first slot that is kept for its own sake.</summary>
+    /// <summary>Goes to the first slot from which all entries can be judged. An erasure leaves no window before the kept events.</summary>
     private async Task<SlotsRead> JumpAsync(long from, long end, CancellationToken cancellationToken)
     {
         var (low, high) = (Math.Max(0, from - QueueLog.Window), end);
@@ -99,7 +99,8 @@ internal sealed class QueueReader(LogSlots log, QueueLog queue)
             var isTrimmed = await log.ReadAsync(middle, cancellationToken).ConfigureAwait(false) == TrimmedSlot.Proposal;
             (low, high) = isTrimmed ? (middle + 1, high) : (low, middle);
         }
-        return new([], Math.Clamp(low + QueueLog.Window, from + 1, end)) { AreTrimmed = true };
+        var readable = await queue.Tail.FindReadableAsync(low, end, cancellationToken).ConfigureAwait(false);
+        return new([], Math.Clamp(readable, from + 1, end)) { AreTrimmed = true };
     }
 }
 

@@ -43,6 +43,19 @@ internal sealed class QueueTail(LogSlots slots, QueueLog log, TimeProvider time)
         return Math.Max(needed, from - QueueLog.Window);
     }
 
+    /// <summary>The slot behind the last entry that may repeat a trimmed one.</summary>
+    /// <param name="floor">The first slot that is not trimmed.</param>
+    /// <param name="end">All slots before it are decided.</param>
+    /// <param name="cancellationToken">Ends the reading.</param>
+    public async Task<long> FindReadableAsync(long floor, long end, CancellationToken cancellationToken)
+    {
+        var window = ReadBackAsync(floor, Math.Min(end, floor + QueueLog.Window), cancellationToken);
+        await foreach (var (slot, batch) in window.ConfigureAwait(false))
+            if (batch.Entries.Any(entry => QueueReader.EarliestOf(entry) < floor))
+                return slot + 1;
+        return floor;
+    }
+
     /// <summary>Appends until all slots below one are decided. Events share these slots.</summary>
     public async Task PadAsync(long end, CancellationToken cancellationToken)
     {
