@@ -47,49 +47,51 @@ internal static class EraseCommand
             await ProgressLine.ShowAsync(runner.Terminal.ErrorConsole, isShown, "Searching.", async tell =>
                 plan = await new ErasureSearch(data, cluster, grains, tell, cancellationToken).RunAsync()
             );
-            var missing = await FindMissingAsync(grains, plan, new StateSearch(data, cancellationToken));
+            await CheckSpellingAsync(grains, plan, new StateSearch(data, cancellationToken));
             if (isShown)
-                Show(runner.Terminal, plan, missing);
+                Show(runner.Terminal, plan);
             if (parsed.GetValue(dryRun))
-                return AnswerOf(plan.Items, missing, plan.Left, plan.Stays, isDryRun: true);
+                return AnswerOf(plan, plan.Items, plan.Left, plan.Stays, isDryRun: true);
             if (!parsed.GetValue(yes) && !await ConfirmAsync(runner.Terminal, isShown, cancellationToken))
                 return Answer.Failure(ExitCode.Lost, "declined", "Nothing was changed.");
             Erasure erasure = null!;
             await ProgressLine.ShowAsync(runner.Terminal.ErrorConsole, isShown, "Erasing.", tell =>
                 (erasure = new(data, cluster, tell, cancellationToken)).RunAsync(grains, plan)
             );
-            var answer = AnswerOf(erasure.Erased, missing, erasure.Left, erasure.Stays, isDryRun: false);
+            var answer = AnswerOf(plan, erasure.Erased, erasure.Left, erasure.Stays, isDryRun: false);
             return LinesOf(erasure.Left, erasure.Stays.Except(plan.Stays)).Append(Next).Aggregate(answer, (all, line) => all.Noting(line));
         });
     }
 
-    /// <summary>The ids and keys without any trace, each with the id that may be meant.</summary>
-    private static async Task<List<(string Typed, string? Meant)>> FindMissingAsync(
-        ErasedGrains grains,
-        ErasurePlan plan,
-        StateSearch search
-    )
+    /// <summary>Finds the ids and keys that may not name the grains that the operator means.</summary>
+    private static async Task CheckSpellingAsync(ErasedGrains grains, ErasurePlan plan, StateSearch search)
     {
-        var (found, missing) = (plan.Grains.ToList(), new List<(string, string?)>());
+        var found = plan.Grains.ToList();
         foreach (var id in grains.Ids.Except(found))
-            missing.Add((id, await search.FindSpellingAsync(new() { Prefix = id, IsExact = true })));
-        missing.AddRange(grains.Keys.Where(key => !found.Exists(grain => grains.HasKey(grain, key))).Select(key => (key, (string?)null)));
-        return missing;
+            plan.Missing.Add((id, await search.FindSpellingAsync(new() { Prefix = id, IsExact = true })));
+        foreach (var key in grains.Keys.Where(key => !found.Exists(grain => grains.HasKey(grain, key))))
+            plan.Missing.Add((key, null));
+        // In a list of customers, one that is skipped for a carriage return must not pass for erased.
+        foreach (var cause in plan.Missing.Select(each => PaddedNames.CauseOf(each.Typed)).Where(cause => cause != ""))
+            plan.Left.Add($"{cause.TrimStart()} Run the command again without the white space.");
+        foreach (var id in grains.Ids.Intersect(found))
+            if (await search.FindNumberWarningAsync(id, grains.ClassOf(id)?.Key) is { } warning)
+                plan.Warnings.Add(warning);
     }
 
-    private static void Show(Terminal terminal, ErasurePlan plan, List<(string Typed, string? Meant)> missing)
+    private static void Show(Terminal terminal, ErasurePlan plan)
     {
         new Columns("grain", "kind", "name", "storage").Write(
             terminal.Output,
             plan.Items.Select(item => (string[])[item.Grain, item.Kind, item.Name, item.Storage ?? ""])
         );
-        foreach (var (typed, meant) in missing)
+        foreach (var (typed, meant) in plan.Missing)
             terminal.Error.WriteLine(
                 VisibleText.InLine(
                     $"missing: Nothing is found for '{typed}'.{(meant is null ? "" : $" Do you mean {meant}? {GrainNames.Rules}")}"
                 )
             );
-        foreach (var line in LinesOf(plan.Left, plan.Stays))
+        foreach (var line in plan.Warnings.Concat(LinesOf(plan.Left, plan.Stays)))
             terminal.Error.WriteLine(line);
     }
 
@@ -107,8 +109,8 @@ internal static class EraseCommand
     }
 
     private static Answer AnswerOf(
+        ErasurePlan plan,
         IReadOnlyCollection<ErasedItem> items,
-        List<(string Typed, string? Meant)> missing,
         SortedSet<string> left,
         SortedSet<string> stays,
         bool isDryRun
@@ -125,7 +127,8 @@ internal static class EraseCommand
                 Error = error,
                 DryRun = isDryRun,
                 Items = items,
-                Missing = missing.Select(each => each.Typed),
+                Missing = plan.Missing.Select(each => each.Typed),
+                plan.Warnings,
                 Left = left,
                 Stays = stays,
             },

@@ -23,6 +23,12 @@ internal sealed class ErasurePlan
     /// <summary>What belongs to others, or is out of the cluster's reach, as sentences.</summary>
     public SortedSet<string> Stays { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>Ids and keys without any trace, each with the id that may be meant.</summary>
+    public List<(string Typed, string? Meant)> Missing { get; } = [];
+
+    /// <summary>Lines about ids that may name other grains than the operator means.</summary>
+    public List<string> Warnings { get; } = [];
+
     /// <summary>What it removes, in the order of the grains.</summary>
     public IReadOnlyList<ErasedItem> Items =>
         [

@@ -62,10 +62,14 @@ internal sealed class StateSearch(IStoredData data, CancellationToken cancellati
     }
 
     /// <summary>Warns if a key looks like a decimal number, and the keys of its type are hexadecimal; else null.</summary>
-    public async Task<string?> FindNumberWarningAsync(string grain)
+    /// <param name="grain">The id as it was typed.</param>
+    /// <param name="kind">What its class says of its keys, if that is known.</param>
+    public async Task<string?> FindNumberWarningAsync(string grain, GrainKeyKind? kind = null)
     {
         // A backup would be read once more.
-        if (data is BackupReader || GrainNames.AsNumber(grain) is not { } number || !await HasNumberKeysAsync(number))
+        if (data is BackupReader || GrainNames.AsNumber(grain) is not { } number)
+            return null;
+        if (kind is null ? !await HasNumberKeysAsync(number) : kind is not GrainKeyKind.Number)
             return null;
         return $"warning: The keys of this type look like numbers, which Orleans writes in hexadecimal. {grain} is then not the grain "
             + $"with the number {grain[(grain.IndexOf('/') + 1)..]}: that is {number}.";

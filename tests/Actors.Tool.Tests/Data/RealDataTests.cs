@@ -152,6 +152,17 @@ public sealed class RealDataTests(RealDataTests.Application application) : DataT
     }
 
     [Fact]
+    public async Task An_erasure_warns_of_an_id_that_looks_decimal_and_fails_for_a_padded_key()
+    {
+        await Connect().GetGrain<ICartGrain>(0x7100).AddAsync("milk");
+
+        await ExpectAsync(0, "erase cart/7100 --dry-run", "not the grain with the number 7100: that is cart/1BBC.");
+        Assert.Single((await Tool.RunJsonAsync("erase", "cart/7100", "--dry-run")).Json.GetProperty("warnings").EnumerateArray());
+        await ExpectAsync(1, "erase --key 28928 --key ada\r --dry-run", "left:", "ends with white space (U+000D)");
+        Assert.DoesNotContain("warning:", Tool.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Reminders_and_registers_are_listed()
     {
         var grains = Connect();
