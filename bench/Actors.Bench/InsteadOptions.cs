@@ -86,7 +86,8 @@ internal sealed class InsteadOptions
 
     private readonly Option<bool> _storage = new("--storage")
     {
-        Description = "Instead: compare grain state with PostgreSQL and Redis, and measure it under faults and from guests. Guests need root.",
+        Description =
+            "Instead: compare grain state with PostgreSQL and Redis, and measure it under faults and from guests. Guests need root.",
     };
 
     private readonly Option<string[]> _application = OptionKinds.Names(

@@ -96,7 +96,7 @@ public sealed class BenchmarkPageTests : IDisposable
         [
             .. from round in ratios.Index()
             from side in ((string Name, double Rate)[])[(comparison.Own, 1000 * round.Item), (comparison.Others[0], 1000)]
-            select MeasurementJson.Line(new(round.Index + 1, side.Name, "decide", 64, side.Rate))
+            select MeasurementJson.Line(new(round.Index + 1, side.Name, "decide", 64, side.Rate)),
         ];
     }
 

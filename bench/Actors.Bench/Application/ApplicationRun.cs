@@ -44,7 +44,12 @@ internal sealed class ApplicationRun(string[] chosen, BenchSettings settings, Pr
         Settings.EmptyPlace("application");
     }
 
-    private async Task RunAsync(string system, Queue<(int Round, string System)> turns, string directory, CancellationToken cancellationToken)
+    private async Task RunAsync(
+        string system,
+        Queue<(int Round, string System)> turns,
+        string directory,
+        CancellationToken cancellationToken
+    )
     {
         await using var valkey = system == Valkey ? await ValkeyServers.StartAsync(directory, Progress, cancellationToken) : null;
         await using var postgres =

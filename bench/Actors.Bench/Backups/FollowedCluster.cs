@@ -99,7 +99,8 @@ internal sealed class FollowedCluster(RunningSystem running, int states, BenchSe
                     EachRound = [.. Each(followed, of).Zip(Each(quiet, of), (with, without) => with / without)],
                 };
 
-            IEnumerable<double> Each(List<Measurement> all, Func<Measurement, double> of) => all.Where(one => one.Workload == load).Select(of);
+            IEnumerable<double> Each(List<Measurement> all, Func<Measurement, double> of) =>
+                all.Where(one => one.Workload == load).Select(of);
         }
     }
 

@@ -55,7 +55,10 @@ internal sealed record FeedResult(
 }
 
 /// <summary>A cluster without a feed, and one with a feed whose handler does nothing.</summary>
-internal sealed record FeedRound([property: JsonPropertyName("without")] FeedLoad Without, [property: JsonPropertyName("with")] FeedLoad With);
+internal sealed record FeedRound(
+    [property: JsonPropertyName("without")] FeedLoad Without,
+    [property: JsonPropertyName("with")] FeedLoad With
+);
 
 /// <summary>The greatest rates of writes, to many grains and to few.</summary>
 internal sealed record FeedLoad(

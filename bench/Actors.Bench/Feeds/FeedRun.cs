@@ -29,7 +29,13 @@ internal sealed class FeedRun(int states, BenchSettings settings, Progress progr
             await EachAsync("wait", [SiloFeeds.Table], cancellationToken);
             var paced = await SiloCluster.OrderAsync(
                 running,
-                new SiloOrder.Spread(_times with { WarmUp = settings.Times.WarmUp }, Rounds.Median(rounds.Select(round => round.Without.PerSecond)) / 2)
+                new SiloOrder.Spread(
+                    _times with
+                    {
+                        WarmUp = settings.Times.WarmUp,
+                    },
+                    Rounds.Median(rounds.Select(round => round.Without.PerSecond)) / 2
+                )
             );
             result = new(rounds, paced.OpsS!.Value, paced.P50Ms!.Value, paced.P99Ms!.Value, lists);
         }

@@ -2,7 +2,6 @@ using System.Globalization;
 using Actors.Bench.Load;
 using Actors.Bench.Results;
 using Actors.Bench.Storage;
-using Actors.Bench.Systems;
 using Actors.Bench.Systems.Actors;
 
 namespace Actors.Bench.Inheritance;

@@ -41,7 +41,11 @@ internal sealed class TlsRun(string silo, string client, BenchSettings settings,
             var warmUp = new LoadTimes(TimeSpan.Zero, settings.FirstWarmUp);
             await MeasureAsync(open, openClient, s_callers[^1], warmUp);
             await MeasureAsync(tls, tlsClient, s_callers[^1], warmUp);
-            (string, RunningSystem, IMeasuredClient)[] sides = [(TlsComparison.Open, open, openClient), (TlsComparison.WithTls, tls, tlsClient)];
+            (string, RunningSystem, IMeasuredClient)[] sides =
+            [
+                (TlsComparison.Open, open, openClient),
+                (TlsComparison.WithTls, tls, tlsClient),
+            ];
             for (var round = 0; round < settings.Rounds; round++)
                 foreach (var callers in s_callers)
                 foreach (var (name, running, caller) in Rounds.InTurn(round + 1, sides))
