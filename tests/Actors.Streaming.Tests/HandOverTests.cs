@@ -97,7 +97,7 @@ public sealed class HandOverTests
         await new LogSlots(_registers, Name).TrimAsync(3, default);
         await Assert.ThrowsAsync<QueueCacheMissException>(() => next.TakeAsync(cursor, 1));
         cursor.Dispose();
-        Assert.Equal([6], await next.TakeAsync(next.Cache.GetCacheCursor(A, EventToken(0)), 1));
+        Assert.Equal([3, 4, 5, 6], await next.TakeAsync(next.Cache.GetCacheCursor(A, EventToken(0)), 4));
     }
 
     /// <summary>With many slots, the log has lost the events of the stream.</summary>

@@ -43,7 +43,7 @@ internal sealed class FeedRun(int states, BenchSettings settings, Progress progr
         return result;
     }
 
-    /// <summary>Both clusters run throughout, and take turns: the machine's speed changes, and their processes compile for minutes.</summary>
+    /// <summary>Both clusters run throughout, and take turns: the machine's speed changes, and new processes compile for long.</summary>
     private async Task<List<FeedRound>> CompareAsync(string directory, CancellationToken cancellationToken)
     {
         string[] feeds = [SiloFeeds.Nothing];
