@@ -74,6 +74,19 @@ public sealed partial class DashboardTests(Application application)
     }
 
     [Fact]
+    public async Task The_first_line_does_not_repeat_a_status_whose_voters_no_longer_answer()
+    {
+        application.Cluster.Nodes = [("n1", null), ("n2", null), ("n3", null)];
+        await UntilAsync("/cluster", "data-availability=", "data-status=\"n3-Voting\"");
+
+        application.Cluster.JustDied = ["n2", "n3"];
+        var page = await UntilAsync("/cluster", "data-node=\"n3\" data-how=\"does not answer\"", "data-status=\"n2-Voting\"");
+        application.Cluster.JustDied = [];
+
+        page.Says("This silo gets no answer from n2 and n3, so the status below may be out of date.").Lacks("data-availability=");
+    }
+
+    [Fact]
     public async Task The_card_of_a_node_that_its_peers_cannot_reach_is_not_green()
     {
         application.Cluster.Nodes = [("n1", MadeUpCluster.Unreachable), ("n2", null), ("n3", null)];

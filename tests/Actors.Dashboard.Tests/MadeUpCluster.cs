@@ -23,6 +23,9 @@ internal sealed class MadeUpCluster : IClusterFigures, ISiloFigures, IClusterIns
     /// <summary>A node with this problem runs no silo, and tells the problem in the status.</summary>
     public const string LostDisk = "It has lost its disk.";
 
+    /// <summary>Nodes that have died after the status was made.</summary>
+    public IReadOnlyList<string> JustDied { get; set; } = [];
+
     public ConcurrentDictionary<string, IReadOnlyList<AcceptorView>> Acceptors { get; } = [];
 
     public IReadOnlyList<string> Guests => ["g1"];
@@ -32,7 +35,9 @@ internal sealed class MadeUpCluster : IClusterFigures, ISiloFigures, IClusterIns
         var look = Interlocked.Increment(ref _looks);
         return Task.FromResult<IReadOnlyList<NodeReport>>([
             .. Nodes.Select(node =>
-                node.Problem is null or Unreachable ? new NodeReport(node.Node, null, Figures(look)) : new(node.Node, "No figures.", null)
+                node.Problem is null or Unreachable && !JustDied.Contains(node.Node)
+                    ? new NodeReport(node.Node, null, Figures(look))
+                    : new(node.Node, "No figures.", null)
             ),
         ]);
     }

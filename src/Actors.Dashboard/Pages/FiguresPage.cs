@@ -15,8 +15,6 @@ public abstract class FiguresPage : DashboardPage
     [Parameter]
     public ClusterStatus? Status { get; set; }
 
-    private protected bool IsAlone => History.Nodes.All(node => node.Latest.Figures is null);
-
     private protected override Task LoadAsync()
     {
         if (Status is not null)
