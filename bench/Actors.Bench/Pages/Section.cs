@@ -19,7 +19,7 @@ namespace Actors.Bench.Pages;
 /// <summary>A measured section of docs/benchmarks.md.</summary>
 /// <param name="Name">Its name in the page, and that of the file with its results.</param>
 /// <param name="Arguments">The arguments of the run that measures it.</param>
-/// <param name="Length">The rounds and their length, unless the command line sets any. All sections must fit into 135 minutes.</param>
+/// <param name="Length">The rounds and their length, unless the command line sets any. All sections must fit into 150 minutes.</param>
 /// <param name="Figures">Turns the lines of JSON of that run into Markdown, without targets.</param>
 /// <param name="Comparison">What it compares, if it has rounds.</param>
 internal sealed record Section(string Name, string Arguments, string Length, Func<string[], string> Figures, Comparison? Comparison = null)
