@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Actors.Operations;
 using Actors.Storage.RocksDb;
 
@@ -7,7 +8,7 @@ namespace Actors.Server.Problems;
 /// only that text. The fault chooses the advice of a status, and decides nothing.</summary>
 /// <param name="Kind">Chooses the advice.</param>
 /// <param name="Detail">The cause, without that advice.</param>
-internal sealed record NodeFault(FaultKind Kind, string Detail)
+internal sealed partial record NodeFault(FaultKind Kind, string Detail)
 {
     private static readonly (string Sign, string Detail)[] OfWrongStores =
     [
@@ -34,7 +35,7 @@ internal sealed record NodeFault(FaultKind Kind, string Detail)
             return new(FaultKind.Damaged, damage);
         if (!isFresh && Says("is missing, but the cluster has registered"))
             return new(FaultKind.LacksStore, "The node runs without a store with which it has voted.");
-        if (Array.Find(OfWrongStores, wrong => Says(wrong.Sign)).Detail is { } detail)
+        if (WrongStoreIn(reason) is { } detail)
             return isFresh
                 ? new(FaultKind.Empty, "The node's data directory is new, but the cluster has registered an earlier one.")
                 : new(FaultKind.WrongStore, detail);
@@ -48,6 +49,17 @@ internal sealed record NodeFault(FaultKind Kind, string Detail)
 
         bool Says(string sign) => reason.Contains(sign, StringComparison.Ordinal);
     }
+
+    /// <summary>An error that may quote a node's reason, as in "Node 'n4' does not vote: REASON", with only the cause of that reason. The
+    /// error may be older than the status, and that node may vote again.</summary>
+    public static string WithoutAdvice(string error) =>
+        StoreAdvice.FindingOfDamage(error) ?? (WrongStoreIn(error) is { } detail ? $"{Subject().Match(error).Value}{detail}" : error);
+
+    private static string? WrongStoreIn(string text) =>
+        Array.Find(OfWrongStores, wrong => text.Contains(wrong.Sign, StringComparison.Ordinal)).Detail;
+
+    [GeneratedRegex(@"^(.*? does not vote|\S+): ")]
+    private static partial Regex Subject();
 }
 
 internal enum FaultKind

@@ -1,6 +1,5 @@
 using Actors.Infrastructure;
 using Actors.Operations;
-using Actors.Storage.RocksDb;
 
 namespace Actors.Server.Problems;
 
@@ -53,22 +52,25 @@ internal sealed class Outage
     public Finding NotVoting(NodeStatus node) =>
         new(ProblemNames.NodeNotVoting, node.Name, _faults[node.Name].Detail, RemedyOf(node), SinceOf(node.Name));
 
-    /// <summary>A node with its cause, and without the copies of its own advice in other texts.</summary>
-    public NodeStatus Shown(NodeStatus node) =>
-        _faults.TryGetValue(node.Name, out var fault)
-            ? node with
-            {
-                Cause = fault.Detail,
-                Sync = node.Sync is { Detail: not null } sync ? sync with { Detail = "The node does not vote." } : node.Sync,
-                BackgroundJobs = node.BackgroundJobs?.Select(WithoutAdvice).ToList(),
-            }
-            : node;
+    /// <summary>A node with its cause, and without the copies of any node's own advice in other texts.</summary>
+    public NodeStatus Shown(NodeStatus node)
+    {
+        var fault = _faults.GetValueOrDefault(node.Name);
+        return node with
+        {
+            Cause = fault?.Detail ?? node.Cause,
+            Sync = node.Sync is { Detail: { } detail } sync
+                ? sync with
+                {
+                    Detail = fault is null ? NodeFault.WithoutAdvice(detail) : "The node does not vote.",
+                }
+                : node.Sync,
+            BackgroundJobs = node.BackgroundJobs?.Select(WithoutAdvice).ToList(),
+        };
+    }
 
     private static BackgroundJobStatus WithoutAdvice(BackgroundJobStatus job) =>
-        job with
-        {
-            LastError = StoreAdvice.FindingOfDamage(job.LastError ?? "") ?? job.LastError,
-        };
+        job.LastError is { } error ? job with { LastError = NodeFault.WithoutAdvice(error) } : job;
 
     private static string Start(IReadOnlyList<string> silent) => $"Start {Amounts.OfNames(silent)}, or repair the network.";
 

@@ -56,6 +56,31 @@ public sealed class OutageTests
         Assert.True(status.Decides || !json.Contains("actors replace", StringComparison.Ordinal), json);
     }
 
+    [Theory]
+    [InlineData("Node 'n3' does not vote: ", 'e', "The node has another store than the one that the cluster has registered.")]
+    [InlineData("n3: ", 'o', "The node's store is from before its last start, or a copy of the node runs elsewhere.")]
+    [InlineData("n3: ", 'd', "A checksum fails.")]
+    [InlineData("n3: ", 'b', "The node is starting and waits for a majority of the nodes.")]
+    public void A_node_that_votes_quotes_only_the_cause_of_another_node(string subject, char state, string cause)
+    {
+        var error = subject + Answer("n3", state).Problem;
+        var job = new BackgroundJobStatus
+        {
+            Name = "anti-entropy pass",
+            Progress = "1 kB compared",
+            LastError = error,
+        };
+        var details = new NodeDetails(null, null, null, null, null)
+        {
+            Jobs = [job],
+            Behind = new Dictionary<string, NodeSync> { ["n1"] = new() { Detail = error } },
+        };
+
+        var node = StatusOf("vvv", details).Nodes[0];
+
+        Assert.Equal((subject + cause, subject + cause), (node.BackgroundJobs![0].LastError, node.Sync!.Detail));
+    }
+
     [Fact]
     public void Causes_stand_first_and_their_consequences_point_to_them()
     {
@@ -72,9 +97,10 @@ public sealed class OutageTests
             ProblemOrder.WithCausesFirst(ProblemReport.Of([.. others, .. StatusOf(nodes).Problems]).ToList()).Problems;
     }
 
-    private static ClusterStatus StatusOf(string nodes)
+    private static ClusterStatus StatusOf(string nodes, NodeDetails? ofFirst = null)
     {
         var statuses = nodes.Select((state, index) => Answer($"n{index + 1}", state)).ToList();
+        statuses[0] = statuses[0] with { Details = ofFirst ?? statuses[0].Details };
         var views = statuses.Zip(nodes, (node, state) =>
             new NodeView(node.Node, node.Answers, node.Problem, 1, Guid.Empty) { DiskAlmostFull = state == 'f' ? "It is full." : null }
         );
