@@ -19,7 +19,7 @@ namespace Actors.Bench.Pages;
 /// <summary>A measured section of docs/benchmarks.md.</summary>
 /// <param name="Name">Its name in the page, and that of the file with its results.</param>
 /// <param name="Arguments">The arguments of the run that measures it.</param>
-/// <param name="Length">The rounds and their length, unless the command line sets any. All sections must fit into 150 minutes.</param>
+/// <param name="Length">The rounds and their length, unless the command line sets any. All sections take about 160 minutes.</param>
 /// <param name="Figures">Turns the lines of JSON of that run into Markdown, without targets.</param>
 /// <param name="Comparison">What it compares, if it has rounds.</param>
 internal sealed record Section(string Name, string Arguments, string Length, Func<string[], string> Figures, Comparison? Comparison = null)
@@ -48,7 +48,7 @@ internal sealed record Section(string Name, string Arguments, string Length, Fun
         Single<Ratios>("inherit", "400000"),
         Single<Ratios>("chains", "200000 --part writes revert", "--rounds 3"),
         Single<ScaleResult>("scale", "2000"),
-        Single<FeedResult>("feed", "100000", "--rounds 3 --seconds 4 --warm-up 40"),
+        Single<FeedResult>("feed", "100000", "--rounds 5 --seconds 4 --warm-up 80"),
         new("overload-processor", "--overload processor --on nodes redis", "--warm-up 15", lines =>
             Table(OverloadResult.Columns, Read<OverloadResult>(lines).Rows.Select(row => row.Cells(withShare: false)))
         )
