@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json;
 using Actors.Bench.Feeds;
 using Actors.Bench.Pages;
@@ -75,11 +76,14 @@ public sealed class BenchmarkPageTests : IDisposable
     }
 
     [Fact]
-    public void Each_section_measures_three_rounds_unless_it_is_meant_to_have_no_ratio_of_times_or_rates() =>
+    public void Each_section_has_at_least_three_rounds_unless_it_is_meant_to_have_no_ratio_of_times_or_rates() =>
         Assert.Equal(
             ["silos-streams", "wan", "inherit", "scale", "overload-processor"],
-            Section.All.Where(section => !section.Length.Contains($"--rounds {Rounds.OfPage}")).Select(section => section.Name)
+            Section.All.Where(section => RoundsOf(section) < Rounds.OfPage).Select(section => section.Name)
         );
+
+    private static int RoundsOf(Section section) =>
+        section.Length.Split(' ') is ["--rounds", var rounds, ..] ? int.Parse(rounds, CultureInfo.InvariantCulture) : 1;
 
     /// <summary>The results of a section whose rounds have these ratios.</summary>
     private static string[] LinesOf(string section, double[] ratios)
