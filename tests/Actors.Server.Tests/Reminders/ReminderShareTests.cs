@@ -15,6 +15,8 @@ public sealed class ReminderShareTests : IAsyncDisposable
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1),
         Hour = TimeSpan.FromHours(1);
 
+    private static readonly ReminderLogNames Names = ReminderLogNames.OfService("default");
+
     private readonly NodeSet _nodes = new(1);
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -28,10 +30,9 @@ public sealed class ReminderShareTests : IAsyncDisposable
     [Fact(Timeout = Hang.AfterMs)]
     public async Task A_registration_that_fails_and_wins_ticks_without_a_refresh()
     {
-        var fails = false;
+        var fails = true;
         await StartAsync(silo => silo.Services.AddSingleton(services => new GrainLogs(() => Failing(services), Hour, TimeProvider.System)));
         var alarm = $"alarm-{Guid.NewGuid():N}";
-        fails = true;
 
         await Assert.ThrowsAnyAsync<Exception>(() => AlarmOf(alarm).SetAsync(TimeSpan.Zero, Hour));
 
@@ -40,8 +41,11 @@ public sealed class ReminderShareTests : IAsyncDisposable
         WrappedRegisters Failing(IServiceProvider services) =>
             new(services.GetRequiredService<RegisterHost>())
             {
-                OnOutcome = () => ObjectDisposedException.ThrowIf(Interlocked.Exchange(ref fails, false), this),
+                OnOutcome = key => ObjectDisposedException.ThrowIf(IsRow(key) && Interlocked.Exchange(ref fails, false), this),
             };
+
+        // The conversion proposes its stages through the same registers.
+        static bool IsRow(SystemKey key) => key.Key.Value.Contains(Names.Rows, StringComparison.Ordinal);
     }
 
     [Fact(Timeout = Hang.AfterMs)]
@@ -99,7 +103,7 @@ public sealed class ReminderShareTests : IAsyncDisposable
         await _nodes.StartAsync(
             (silo, node) => configure(WithReminders(silo.UseWriteOnce(o => _nodes.Fill(o, node)).UseWriteOnce(o => o.Acceptors = 1)))
         );
-        var erased = new SlotKey(ReminderLogNames.OfService("default").Stages, ReminderStages.Erased).Key;
+        var erased = new SlotKey(Names.Stages, ReminderStages.Erased).Key;
         await Node.GetRequiredService<IRegisters>().WaitAsync(erased, Token);
     }
 }

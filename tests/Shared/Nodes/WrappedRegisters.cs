@@ -9,7 +9,7 @@ internal sealed class WrappedRegisters(ILogRegisters real) : ILogRegisters
 {
     public Action<SystemKey>? OnKey { get; init; }
 
-    public Action? OnOutcome { get; init; }
+    public Action<SystemKey>? OnOutcome { get; init; }
 
     public Action? OnRead { get; init; }
 
@@ -23,7 +23,7 @@ internal sealed class WrappedRegisters(ILogRegisters real) : ILogRegisters
         OnKey?.Invoke(key);
         var outcome = await real.ProposeSystemAsync(key, proposal, cancellationToken);
         Outcomes.Enqueue(outcome);
-        OnOutcome?.Invoke();
+        OnOutcome?.Invoke(key);
         return outcome;
     }
 
