@@ -90,7 +90,7 @@ public sealed class ProducerTests : IAsyncDisposable
 
         await WhileTimePassesAsync(_log.AppendAsync(new byte[] { 2 }));
 
-        Assert.True(searches.Task.IsCompleted);
+        await Eventually.IsAsync(() => searches.Task.IsCompleted);
     }
 
     [Fact(Timeout = Hang.AfterMs)]
@@ -111,6 +111,24 @@ public sealed class ProducerTests : IAsyncDisposable
         await Task.WhenAll(sending);
         Assert.Equal(Enumerable.Range(0, 51), Own().Select(entry => entry.Number));
         Assert.All(Own().Skip(1), entry => Assert.True(entry.Since >= _end));
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_call_that_waits_behind_a_stalled_call_gets_a_new_search()
+    {
+        var token = TestContext.Current.CancellationToken;
+        await using var producer = new QueueProducer(new LogSlots(_guest, QueueAgent.Name), new LogOptions(), _time);
+
+        var later = await producer.NearEndAsync(_ => Task.FromResult(StallAndCallAsync()), token);
+
+        Assert.Equal(_end, await later);
+
+        Task<long> StallAndCallAsync()
+        {
+            OthersAppend(2 * QueueLog.Window);
+            _time.Advance(LogAppenders.IdleMax / 2);
+            return producer.NearEndAsync(driver => Task.FromResult(driver.Next), token);
+        }
     }
 
     [Fact(Timeout = Hang.AfterMs)]

@@ -35,7 +35,7 @@ internal sealed class QueueProducer(LogSlots slots, LogOptions options, TimeProv
             }
         }
         if (searches)
-            _ = SearchAsync(driver);
+            _ = ServeWaitingAsync();
         if (turn is null)
             return call(driver);
         var result = turn.Task.Unwrap();
@@ -59,33 +59,50 @@ internal sealed class QueueProducer(LogSlots slots, LogOptions options, TimeProv
         return _driver = new(slots, new LogReplica(Known, new EntryWindow(QueueLog.Window)), options, time, role: LogRole.Producer);
     }
 
-    private async Task SearchAsync(LogDriver driver)
+    /// <summary>Calls that come while others are made wait behind them. By then, the end that was found may be outdated.</summary>
+    private async Task ServeWaitingAsync()
     {
         await Detached.FromCaller();
-        Exception? failure = null;
+        while (DriverOfWaiting() is { } driver)
+        {
+            var failure = driver.IsNearEnd ? null : await TrySearchAsync(driver).ConfigureAwait(false);
+            TakeWaiting().ForEach(call => call(driver, failure));
+        }
+    }
+
+    /// <returns>The failure; null if the end was found.</returns>
+    private async Task<Exception?> TrySearchAsync(LogDriver driver)
+    {
         try
         {
             await driver.SkipToEndAsync().ConfigureAwait(false);
+            return null;
         }
         catch (Exception exception)
         {
             // A later call may have replaced the driver, which cancels its search.
-            failure =
-                exception is OperationCanceledException
-                    ? new UnknownOutcomeException($"Queue '{slots.Name}': the search for its end was interrupted.", "Retry.", exception)
-                    : exception;
+            return exception is OperationCanceledException
+                ? new UnknownOutcomeException($"Queue '{slots.Name}': the search for its end was interrupted.", "Retry.", exception)
+                : exception;
         }
-        while (TakeWaiting() is { } calls)
-            calls.ForEach(call => call(driver, failure));
     }
 
-    /// <summary>Calls that come while these are made wait behind them.</summary>
-    private List<Action<LogDriver, Exception?>>? TakeWaiting()
+    /// <summary>Null if no call waits. From then on, new calls no longer queue.</summary>
+    private LogDriver? DriverOfWaiting()
     {
         lock (_lock)
         {
-            var calls = _waiting is [] ? null : _waiting;
-            _waiting = calls is null ? null : [];
+            if (_waiting is [])
+                _waiting = null;
+            return _waiting is null ? null : _driver;
+        }
+    }
+
+    private List<Action<LogDriver, Exception?>> TakeWaiting()
+    {
+        lock (_lock)
+        {
+            (var calls, _waiting) = (_waiting!, []);
             return calls;
         }
     }
