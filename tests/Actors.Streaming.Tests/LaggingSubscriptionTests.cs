@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Actors.Protocol.Register;
+using Microsoft.Extensions.Time.Testing;
 using Orleans.Streams;
 using static Actors.Streaming.Tests.QueueAgent;
 
@@ -184,7 +185,9 @@ public sealed class LaggingSubscriptionTests
     private QueueAgent NewQueue(int cachedEvents)
     {
         var bytes = EventBatch.Decode(QueueAgent.Serializer, EventBatch.Encode(QueueAgent.Serializer, A, [1], null), 0)!.Bytes;
-        return new(_registers, new WriteOnceStreamOptions { CacheBytes = cachedEvents * bytes, Retention = TimeSpan.FromDays(1) });
+        var options = new WriteOnceStreamOptions { CacheBytes = cachedEvents * bytes, Retention = TimeSpan.FromDays(1) };
+        // A record of the progress would move the cache's marks in the middle of a test.
+        return new(_registers, options, recordsBy: new FakeTimeProvider());
     }
 
     /// <summary>Counts the reads of decided slots of the queue from now on.</summary>

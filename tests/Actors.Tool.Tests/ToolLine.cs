@@ -10,6 +10,9 @@ internal sealed class ToolLine
     private readonly StringWriter _output = new() { NewLine = "\n" };
     private readonly StringWriter _error = new() { NewLine = "\n" };
 
+    /// <summary>Locks itself during a write, so a test may read the errors of a command that still runs.</summary>
+    private TextWriter SharedError => field ??= TextWriter.Synchronized(_error);
+
     public Dictionary<string, string> Environment { get; } = [];
 
     /// <summary>Options that every command gets.</summary>
@@ -32,11 +35,18 @@ internal sealed class ToolLine
     /// <summary>Tables end their lines as the system does, whatever the writer says.</summary>
     public string Output => _output.ToString().Replace(System.Environment.NewLine, "\n", StringComparison.Ordinal);
 
-    public string Error => _error.ToString();
+    public string Error
+    {
+        get
+        {
+            lock (SharedError)
+                return _error.ToString();
+        }
+    }
 
     public ToolApp App =>
         new(
-            new Terminal(_output, _error, () => new MemoryStream(Input), () => RawOutput, IsTerminal, IsTerminal)
+            new Terminal(_output, SharedError, () => new MemoryStream(Input), () => RawOutput, IsTerminal, IsTerminal)
             {
                 IsInputTerminal = IsTerminal,
                 IsReaderGone = () => IsReaderGone,

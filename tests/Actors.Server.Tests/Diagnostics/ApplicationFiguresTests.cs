@@ -5,6 +5,7 @@ using System.Text;
 using Actors.Server.Calls;
 using Actors.Server.Clustering;
 using Actors.Server.Diagnostics;
+using Actors.Server.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 using Orleans.Metadata;
@@ -72,13 +73,15 @@ public sealed class ApplicationFiguresTests
 
         ISiloFigures FiguresOf(string silo) => nodes.Services(silo).GetRequiredService<ISiloFigures>();
 
+        // A minute is collected once, without the silos that answer late.
         ISiloBuilder Watch(ISiloBuilder silo, string name) =>
-            silo.AddIncomingGrainCallFilter(call =>
-            {
-                if (call.Request.GetInterfaceType() == typeof(IFiguresService))
-                    calls.Enqueue((name, call.MethodName));
-                return call.Invoke();
-            });
+            silo.Configure<WriteOnceOptions>(o => o.MessageTimeout = TimeSpan.FromSeconds(10))
+                .AddIncomingGrainCallFilter(call =>
+                {
+                    if (call.Request.GetInterfaceType() == typeof(IFiguresService))
+                        calls.Enqueue((name, call.MethodName));
+                    return call.Invoke();
+                });
 
         static string Drain(TcpListener paused)
         {

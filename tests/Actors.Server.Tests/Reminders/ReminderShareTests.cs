@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Actors.GrainState.Versions;
 using Actors.Protocol.Register;
+using Actors.Server.Background;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
 using Actors.Server.Reminders;
@@ -83,7 +84,10 @@ public sealed class ReminderShareTests : IAsyncDisposable
         var entry = MemoryTable.Entry("ada");
         await Table.UpsertRow(entry);
         Node.GetRequiredService<IOptions<WriteOnceOptions>>().Value.ListBytesPerSecond = 1;
-        await Table.ReadRows(0, 0, Token);
+        // The first page passes, and Orleans' own read may take it.
+        Table.ReadRows(0, 0, Token).Ignore();
+        var budget = Node.GetRequiredService<Scheduler>().Budget;
+        await Eventually.IsAsync(() => budget.Jobs.Any(job => job is { Name: "lists", RateLimit: 1 }));
         var listing = Table.ReadRows(0, 0, Token);
 
         Assert.Single((await Table.ReadRows(entry.GrainId, Token)).Reminders);

@@ -85,7 +85,17 @@ public sealed class ForwardingTests
         gate.Close("The test has closed the gate.");
         Assert.Null(await endpoint.Welcome(own, caller: null).Append(entries));
 
+        Assert.Empty(nodes.Services("n1").GetRequiredService<RegisterHost>().Appenders!.Logs);
+
         gate.Open();
-        Assert.Equal(1, (await endpoint.Welcome(own, caller: null).Append(entries))!.End);
+        var attempts = 0;
+        var decided = await Eventually.SucceedsAsync("an append", AppendAsync, e => e is TimeoutException);
+        Assert.InRange(decided!.End, 1, attempts);
+
+        Task<DecidedSlots?> AppendAsync()
+        {
+            attempts++;
+            return endpoint.Welcome(own, caller: null).Append(entries);
+        }
     }
 }

@@ -108,7 +108,7 @@ public sealed class MoveTests : FakeNodeTests, IDisposable
         await ExpectAsync(3, "not-ready: n3 does not answer.", "--wait", "1s");
         Assert.Empty(_backups);
 
-        await Node.DisposeAsync();
+        Tool.Options = ["--node", $"127.0.0.1:{FreePorts.Consecutive(3)}"];
         await ExpectAsync(3, "not-ready: ", "--wait", "1s");
     }
 

@@ -25,9 +25,9 @@ internal sealed class ReminderLoad(UpgradeCluster nodes, IReadOnlyList<string> s
     private readonly List<string>[] _users = [.. Enumerable.Range(0, Callers).Select(_ => new List<string>())];
     private readonly ConcurrentDictionary<string, byte[]?> _handles = new();
     private readonly CancellationTokenSource _enough = new();
+    private readonly int[] _rounds = new int[Callers];
     private Task[] _callers = [];
-    private int _changes,
-        _rounds;
+    private int _changes;
 
     /// <summary>Whether each round also registers a reminder that is due within seconds.</summary>
     public bool SetsAlarms { get; set; }
@@ -59,11 +59,13 @@ internal sealed class ReminderLoad(UpgradeCluster nodes, IReadOnlyList<string> s
 
     public void Start() => _callers = [.. _users.Select(CallAsync)];
 
-    /// <summary>Waits until the callers have made some more rounds of changes without an error.</summary>
+    /// <summary>Waits until each caller has made some more rounds of changes without an error.</summary>
     public async Task GoesOnAsync()
     {
-        var rounds = _rounds + (5 * Callers);
-        await Eventually.IsAsync("changes are confirmed", () => Task.FromResult(_rounds >= rounds || _callers.Any(each => each.IsFaulted)));
+        int[] before = [.. _rounds];
+        await Eventually.IsAsync("changes are confirmed", () =>
+            Task.FromResult(_rounds.Zip(before).All(rounds => rounds.First >= rounds.Second + 5) || _callers.Any(each => each.IsFaulted))
+        );
         await Task.WhenAll(_callers.Where(caller => caller.IsFaulted));
     }
 
@@ -88,7 +90,7 @@ internal sealed class ReminderLoad(UpgradeCluster nodes, IReadOnlyList<string> s
         _enough.Dispose();
     }
 
-    private async Task CallAsync(List<string> users)
+    private async Task CallAsync(List<string> users, int caller)
     {
         while (!_enough.IsCancellationRequested)
         {
@@ -106,7 +108,7 @@ internal sealed class ReminderLoad(UpgradeCluster nodes, IReadOnlyList<string> s
             if (confirmed.Contains(alarm.User))
                 Alarms.Enqueue(alarm);
             if (confirmed.Count == changes.Count)
-                Interlocked.Increment(ref _rounds);
+                Interlocked.Increment(ref _rounds[caller]);
             await Task.Delay(confirmed is [] ? 10 * Rest : Rest);
         }
     }

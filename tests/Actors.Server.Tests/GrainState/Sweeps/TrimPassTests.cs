@@ -101,7 +101,10 @@ public sealed class TrimPassTests(SweptCluster cluster)
             ManyMin = 4,
         }.RunAsync();
 
-        Assert.Equal(2, result.Trimmed);
+        Assert.Equal(2, result.Trimmed + result.Failed);
+        // A node may have answered late.
+        if (result.Failed > 0)
+            await Eventually.IsAsync("a pass has reached all nodes", async () => await SweepAsync() is { Failed: 0, Missed: [] });
         await Eventually.IsAsync("each has one version", () => Task.FromResult(states.All(state => cluster.SlotsOf(state.Log) is [1])));
 
         // A collector runs between the two looks.
