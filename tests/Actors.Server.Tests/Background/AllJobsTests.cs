@@ -1,3 +1,5 @@
+using System.Text.Json;
+using Actors.Operations;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Background;
@@ -44,10 +46,8 @@ public sealed class AllJobsTests : IAsyncDisposable
         Saturate("n4");
         await RestartAsync(Old[random.Next(3)], () => Task.CompletedTask);
 
-        await Eventually.IsAsync("n4 has inherited", async () => (await Operator.GetStatusAsync()).Settled);
-        await Eventually.IsAsync("all are in sync", async () =>
-            (await Operator.GetStatusAsync()).Nodes.All(node => node.Sync?.InSync == true)
-        );
+        await UntilStatusAsync("n4 has inherited", status => status.Settled);
+        await UntilStatusAsync("all are in sync", status => status.Nodes.All(node => node.Sync?.InSync == true));
         foreach (var name in Old)
         {
             var (node, files) = (Get<RegisterHost>(name).Node, Get<NodeStore>(name).Files!);
@@ -59,6 +59,15 @@ public sealed class AllJobsTests : IAsyncDisposable
 
             Task UntilAsync(string what, Func<bool> holds) => Eventually.IsAsync($"{name} has {what}", () => Task.FromResult(holds()));
         }
+    }
+
+    private Task UntilStatusAsync(string what, Predicate<ClusterStatus> holds)
+    {
+        ClusterStatus? last = null;
+        return Eventually.IsAsync(
+            () => $"{what}: {JsonSerializer.Serialize(last)}",
+            async () => holds(last = await Operator.GetStatusAsync())
+        );
     }
 
     private async Task RestartAsync(string node, Func<Task> meanwhile)
