@@ -73,7 +73,7 @@ public sealed class RealDataTests(RealDataTests.Application application) : DataT
 
         await ExpectAsync(0, $"state import {PathOf("export")} --keep-newer", "cleared: 1 state", "stay absent");
         await ExpectAsync(0, $"state import {PathOf("export")} --keep-newer --create-uncertain", "cleared: 1 state", "stay absent");
-        await CompactAsync();
+        await ExpectAsync(0, "compact");
         await ExpectAsync(0, $"state import {PathOf("export")} --keep-newer", "uncertain: 1 state", "stay absent");
 
         Assert.Equal("", await cart.ListAsync());
@@ -90,7 +90,7 @@ public sealed class RealDataTests(RealDataTests.Application application) : DataT
         await File.WriteAllLinesAsync(PathOf("export"), Enumerable.Range(0xF00, 21).Select(key => line.Replace("/F00", $"/{key:X}")));
         await ExpectAsync(0, "state clear cart/F00");
         await ExpectAsync(1, "state clear cart/F01", "has no state");
-        await CompactAsync();
+        await ExpectAsync(0, "compact");
 
         await ExpectAsync(0, $"state import {PathOf("export")} --keep-newer");
 
@@ -175,10 +175,6 @@ public sealed class RealDataTests(RealDataTests.Application application) : DataT
         await ExpectAsync(0, "register list orders/");
         Assert.Equal("key        value\norders/17  shipped\n", Tool.Output);
     }
-
-    /// <summary>On a busy machine, a node may miss a sweep. The answer says so, and the operator asks again.</summary>
-    private Task CompactAsync() =>
-        Eventually.IsAsync(() => $"the compaction succeeds: {Tool.Error}", async () => await Tool.RunAsync("compact") == 0);
 
     private IGrainFactory Connect()
     {
