@@ -229,12 +229,7 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
             from option in parsed.RootCommandResult.Command.Options
             where option.ValueType != typeof(bool)
             from token in parsed.GetResult(option)?.Tokens ?? []
-            select $" {option.Name} {Quoted(token.Value)}";
-        return $"actors state {verb} {string.Join(' ', arguments.Select(Quoted))}{string.Concat(given)}";
+            select $" {option.Name} {ShellText.Quote(token.Value)}";
+        return $"actors state {verb} {ShellText.Join(arguments)}{string.Concat(given)}";
     }
-
-    private static string Quoted(string word) =>
-        word.All(c => char.IsLetterOrDigit(c) || "/.:-_,".Contains(c)) ? word
-        : OperatingSystem.IsWindows() ? $"\"{word}\""
-        : $"'{word.Replace("'", @"'\''")}'";
 }
