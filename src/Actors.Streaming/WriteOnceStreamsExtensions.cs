@@ -43,7 +43,8 @@ public static class WriteOnceStreamsExtensions
     /// </code>
     /// </summary>
     /// <remarks>Subscriptions are stored in the registers too, unless the application has a grain storage named
-    /// <c>PubSubStore</c>. The call replaces an earlier memory storage of that name, and earlier memory streams of its own name.</remarks>
+    /// <c>PubSubStore</c>, or one with the provider's name. The call replaces an earlier memory storage that would keep the subscriptions,
+    /// and earlier memory streams of its own name.</remarks>
     /// <param name="builder">The silo.</param>
     /// <param name="name">The name of the provider.</param>
     /// <param name="configure">Changes the defaults. A second call adds its options to those of the first.</param>
@@ -57,8 +58,8 @@ public static class WriteOnceStreamsExtensions
             return builder;
         // Orleans keeps the subscriptions in the storage with the provider's name, if there is one.
         ProviderClaim.Watch(builder.Services, GrainStorageSiloBuilderExtensions.Kind, name, Demand.Durable);
-        if (!builder.Services.Any(service => service.ServiceType == typeof(IGrainStorage) && name.Equals(service.ServiceKey)))
-            builder.ClaimGrainStorage(ProviderConstants.DEFAULT_PUBSUB_PROVIDER_NAME, Demand.Durable);
+        var hasStorage = builder.Services.Any(service => service.ServiceType == typeof(IGrainStorage) && name.Equals(service.ServiceKey));
+        builder.ClaimGrainStorage(hasStorage ? name : ProviderConstants.DEFAULT_PUBSUB_PROVIDER_NAME, Demand.Durable);
         return builder;
     }
 

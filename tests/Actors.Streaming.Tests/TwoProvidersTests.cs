@@ -35,6 +35,18 @@ public sealed class TwoProvidersTests : IAsyncDisposable
     }
 
     [Fact(Timeout = Hang.AfterMs)]
+    public async Task Streams_replace_an_earlier_memory_storage_with_their_own_name()
+    {
+        await _silo.StartAsync(silo => silo.AddMemoryGrainStorage(Name).AddWriteOnceStreams(Name));
+        await RequireDeliveryAsync();
+        var subscriptions = await _silo
+            .Services.GetRequiredService<IGrainStates>()
+            .CountAsync(new() { Storage = Name }, TestContext.Current.CancellationToken);
+        Assert.Equal(1, subscriptions.States);
+        await _silo.RequireProviderProblemsAsync();
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_later_provider_delivers_and_is_a_problem()
     {
         await _silo.StartAsync(silo => silo.AddWriteOnceStreams(Name).AddMemoryStreams(Name));

@@ -5,10 +5,7 @@ namespace Actors.Providers;
 /// <summary>What the application's calls ask of one provider, in ascending order.</summary>
 internal enum Demand
 {
-    /// <summary>Any provider, as <c>UseWriteOnce</c> asks of the default storage.</summary>
-    Any,
-
-    /// <summary>No memory provider, as durable streams ask of the storage of their subscriptions.</summary>
+    /// <summary>No memory provider, as <c>UseWriteOnce</c> asks of the default storage, and streams of their subscriptions.</summary>
     Durable,
 
     /// <summary>Our provider, by an explicit call or by configuration.</summary>
@@ -85,7 +82,7 @@ internal sealed class ProviderClaim(IServiceCollection services, ProviderKind ki
             Register(register);
             return;
         }
-        while (demand > Demand.Any && Last is { } last && kind.RegistersMemory(last))
+        while (Last is { } last && kind.RegistersMemory(last))
             services.Remove(last);
         if (Last is null)
             Register(register);

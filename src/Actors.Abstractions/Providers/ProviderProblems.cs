@@ -38,7 +38,7 @@ internal sealed partial class ProviderProblems(
         var (shown, isAsked) = (other?.Name.Split('`')[0] ?? "another provider", claim.Demand == Demand.Ours);
         if (other is not null && kind.IsMemory(other))
             return Of(
-                isProblem: claim.IsReplaced || claim.Demand > Demand.Any,
+                isProblem: true,
                 $"is {shown} instead of WriteOnce, and loses its data when a silo stops.",
                 $"Remove the memory provider, or call {kind.Call}({(claim.Name is null ? "" : $"\"{claim.Name}\"")}) "
                     + "after the line or library that adds the memory provider."

@@ -29,7 +29,7 @@ public static class UseWriteOnceSiloBuilderExtensions
     /// }));
     /// </code>
     /// Inject <see cref="IRegisters"/>, also by the key <c>WriteOnce</c>. To change options of the parts, set them after this call. A
-    /// second call adds its options to those of the first.
+    /// second call adds its options to those of the first. The call replaces an earlier default storage in memory; any other one stays.
     /// </summary>
     /// <param name="builder">The silo.</param>
     /// <param name="configure">Sets at least the node, the nodes and the data directory.</param>
@@ -43,7 +43,7 @@ public static class UseWriteOnceSiloBuilderExtensions
         var services = builder.Services;
         configure(services.AddOptions<WriteOnceNodeOptions>());
         if (services.AreAdded())
-            return builder;
+            return builder.ClaimDefaultStorage();
 
         services.FitToProcess();
         services.AddSingleton<IValidateOptions<WriteOnceNodeOptions>, WriteOnceNodeOptionsValidator>();
@@ -56,11 +56,17 @@ public static class UseWriteOnceSiloBuilderExtensions
         builder.UseWriteOnceClustering(static _ => { });
         services.AddSingleton(OpenStore);
         builder.AddWriteOnce(static (OptionsBuilder<WriteOnceOptions> _) => { });
-        builder.ClaimGrainStorage(ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME, Demand.Any);
+        builder.ClaimDefaultStorage();
         services.AddKeyedRegisters();
         LeaderElection.Add(services);
         MapSettingsFeed.Add(services, static services => services.GetRequiredService<IOptions<WriteOnceNodeOptions>>().Value.Nodes.Values);
         services.AddWriteOnceHealthChecks();
+        return builder;
+    }
+
+    private static ISiloBuilder ClaimDefaultStorage(this ISiloBuilder builder)
+    {
+        builder.ClaimGrainStorage(ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME, Demand.Durable);
         return builder;
     }
 

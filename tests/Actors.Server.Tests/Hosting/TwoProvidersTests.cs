@@ -91,12 +91,14 @@ public sealed class TwoProvidersTests : IAsyncDisposable
         await _silo.RequireProviderProblemsAsync("provider-replaced: grain storage 'x'");
     }
 
-    [Fact(Timeout = Hang.AfterMs)]
-    public async Task UseWriteOnce_leaves_an_earlier_default_in_memory_with_a_notice()
+    [Theory(Timeout = Hang.AfterMs), InlineData(false), InlineData(true)]
+    public async Task UseWriteOnce_replaces_an_earlier_default_in_memory(bool isSecondCall)
     {
-        await _silo.StartAsync(silo => silo.AddMemoryGrainStorageAsDefault());
-        Assert.IsType<MemoryGrainStorage>(Storage("Default"));
-        await _silo.RequireProviderProblemsAsync("provider-unused: grain storage 'Default'");
+        await _silo.StartAsync(silo => _silo.Use((isSecondCall ? _silo.Use(silo) : silo).AddMemoryGrainStorageAsDefault()));
+        Assert.Equal(1, await CountAsync("Default"));
+        await _silo.KillAndStartAsync();
+        Assert.Equal(2, await CountAsync("Default"));
+        await _silo.RequireProviderProblemsAsync();
     }
 
     [Fact(Timeout = Hang.AfterMs)]

@@ -14,6 +14,7 @@ internal sealed class LocalSilo : IAsyncDisposable
 
     private readonly NodeSet _nodes = new(1);
     private Func<IHost> _build = null!;
+    private ISiloBuilder? _used;
 
     public LogLines Log { get; } = new();
 
@@ -21,7 +22,7 @@ internal sealed class LocalSilo : IAsyncDisposable
 
     /// <summary>Calls <c>UseWriteOnce</c>, which otherwise comes after all other lines.</summary>
     public ISiloBuilder Use(ISiloBuilder silo) =>
-        silo.UseWriteOnce(
+        (_used = silo).UseWriteOnce(
             (WriteOnceNodeOptions options) =>
             {
                 _nodes.Fill(options, Node);
@@ -42,7 +43,8 @@ internal sealed class LocalSilo : IAsyncDisposable
         void Configure(ISiloBuilder silo)
         {
             configure(silo);
-            Use(silo);
+            if (_used != silo)
+                Use(silo);
         }
     }
 
