@@ -33,7 +33,7 @@ internal sealed record StateChange(
     [Id(7)]
     public uint? ClearedLineage { get; init; }
 
-    /// <summary>Whether the bytes are those of another stored state, so that an ambiguous value in them is no typing error.</summary>
+    /// <summary>Whether the bytes are those of another stored state, so that an odd value in them is no typing error.</summary>
     [Id(8)]
     public bool IsCopy { get; init; }
 

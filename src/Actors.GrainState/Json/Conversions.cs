@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Numerics;
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.RegularExpressions;
@@ -36,6 +37,9 @@ internal static partial class Conversions
     /// <summary>The number of digits that each <c>double</c> keeps.</summary>
     private const int DoubleDigits = 15;
 
+    /// <summary>The most digits with which a <c>double</c> is written.</summary>
+    private const int DoubleDigitsMax = 17;
+
     private static readonly CultureInfo Invariant = CultureInfo.InvariantCulture;
 
     /// <summary>Whether a value needs no closer look. Each read asks this of each scalar.</summary>
@@ -58,7 +62,7 @@ internal static partial class Conversions
         {
             bool flag => flag ? "1" : "0",
             Enum named => named.ToString("D"),
-            _ => IsNumber(value) ? Convert.ToString(value, Invariant)! : stored,
+            _ => IsNumber(value) || value is BigInteger ? Convert.ToString(value, Invariant)! : stored,
         };
         return read != stored
             && double.TryParse(stored, NumberStyles.Float, Invariant, out var number)
@@ -67,12 +71,19 @@ internal static partial class Conversions
         static decimal? ExactOf(string text) => decimal.TryParse(text, NumberStyles.Float, Invariant, out var exact) ? exact : null;
     }
 
+    /// <summary>Whether a stored <c>double</c>, which is approximate anyway, was read as the nearest fraction of another type. A stored
+    /// integer is exact, and so is a <c>decimal</c> with more digits.</summary>
+    public static bool IsNearest(string stored, object value) =>
+        (value is decimal || (value is float or double && double.IsFinite(Convert.ToDouble(value, Invariant))))
+        && stored.AsSpan().ContainsAny(".eE")
+        && string.Concat(stored.Split('e', 'E')[0].Where(char.IsAsciiDigit)).Trim('0').Length <= DoubleDigitsMax;
+
     /// <summary>Whether a text means another number or date in another country, and no setting tells which.</summary>
     public static bool IsGuess(string stored, object value, JsonSerializer settings) =>
         settings.Culture.Name is ""
         && (
             IsNumber(value)
-                ? stored.Contains(',')
+                ? stored.Contains(',') && !stored.Contains('.')
                 : DayOf(value) is not null && DayAndMonth().IsMatch(stored) && !HasDateFormat(stored, settings)
         );
 

@@ -3,7 +3,8 @@ using Newtonsoft.Json;
 namespace Actors.GrainState.Json;
 
 /// <summary>Decides about each read. A read is refused if another serializer has written the state, and the present serializer loses data
-/// that the writer kept. Any other loss is reported: the application may have lived with that loss, or have changed its class.</summary>
+/// that the writer kept, or if a stored value would be read as another value. Any other loss is reported: the application may have lived
+/// with that loss, or have changed its class.</summary>
 /// <param name="inner">Writes and reads the states.</param>
 /// <param name="isCustom">See <see cref="SerializerForm.Of"/>.</param>
 /// <param name="warnings">Hears of the losses.</param>
@@ -28,6 +29,11 @@ internal sealed class GuardedSerializer(IInspectedSerializer inner, bool isCusto
         {
             if (!isSame && RefusalOf(report, writer) is { } refusal)
                 throw new JsonSerializationException(refusal);
+            if (report is { IsSecondOpinion: false, Misfit: { } misfit })
+                throw new JsonSerializationException(
+                    $"{misfit} Restore the type or the DateFormatString with which the value was written, or give the member a "
+                        + "[JsonConverter] that converts the value."
+                );
             if (report.Losses.Count > 0)
                 warnings.Say(report.Losses);
         }

@@ -14,6 +14,8 @@ internal sealed class Initial(object? one, object? other, bool isCopy = false)
 
     public object? Value => one;
 
+    public object? Other => other;
+
     /// <summary>Whether each owner gets an object of its own. A reader must not fill any other: all grains may share it.</summary>
     public bool IsOwn => one is not (null or ValueType) && other is not null && one != other;
 

@@ -34,6 +34,15 @@ internal sealed class ReadReport
     /// <summary>Where the reader has made times with the format of the settings.</summary>
     public FormattedDates Formatted { get; set; }
 
-    /// <summary>The first path of each loss that is a guess at an ambiguous number or date.</summary>
-    public Dictionary<Loss, string> Guesses => field ??= [];
+    /// <summary>Whether another serializer has read the state. Its converters are unknown, and may change values on purpose.</summary>
+    public bool IsSecondOpinion { get; set; }
+
+    /// <summary>The losses in which a stored value was read as another value, each with a sentence on its first place.</summary>
+    public OrderedDictionary<Loss, string> Misfits => field ??= [];
+
+    /// <summary>The first of the <see cref="Misfits"/> that is still a loss; null if there is none.</summary>
+    public string? Misfit => Losses.Count == 0 ? null : Misfits.FirstOrDefault(each => Losses.Contains(each.Key)).Value;
+
+    /// <summary>The path of the first null whose type cannot hold a null; null if there is none.</summary>
+    public string? MisplacedNull { get; set; }
 }

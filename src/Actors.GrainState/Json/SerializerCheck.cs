@@ -17,6 +17,7 @@ internal sealed class SerializerCheck(IGrainStorageSerializer serializer, StateJ
     public ReadReport ReportOf<T>(BinaryData stored, T? read)
     {
         var (again, changes, report, _) = own.ReadAgain(stored, read, expectsIds: false);
+        report.IsSecondOpinion = true;
         // The second opinion has converted these values, and the serializer has not.
         if (report.Losses.RemoveWhere(loss => loss.Kind is LossKind.Converted && changes.Exists(each => Covers(each, loss))) > 0)
             report.Dates = DateOrder.None;

@@ -17,13 +17,12 @@ internal sealed partial class StateDifference
             : items.Select((item, index) => FindInItem(index, item, others[index], inside)).FirstOrDefault(each => each is not null);
         if (difference is not null || SkipsFields)
             return difference;
-        if (!AreAlike(shape.ComparerOf(written), other.ComparerOf(read)))
-            Note(LossKind.NoComparer, shape.Type);
+        CheckComparer(shape.ComparerOf(written), other.ComparerOf(read), shape);
         if (shape != other)
             return null;
         return shape.OwnFields.FirstOrDefault(field => ClassMembers.IsPublic(field) && IsLost(field, written, read)) is { } lost
             ? $"{_path} is a collection, so its '{Member.NameOf(lost)}' would be lost. Make the collection a member beside it."
-            : FindInFields(written, read, shape.Type, shape.OwnFields);
+            : FindInFields(written, read, shape, shape.OwnFields);
     }
 
     /// <summary>Finds a partner for each entry: by its key, and else by trying the others, first that at the same position.</summary>
@@ -72,12 +71,6 @@ internal sealed partial class StateDifference
 
     private static IEnumerable<Entry> Entries(List<object?> items, IDictionaryShape? map) =>
         items.Select((item, index) => map?.Split(item) is var (key, value) ? new(index, key, value) : new Entry(index, item, null));
-
-    /// <summary>Each object may make a comparer of its own, and the ordinal one finds the same strings as the default.</summary>
-    private static bool AreAlike(object? written, object? read) =>
-        Equals(written, read)
-        || Equals(written ?? read, StringComparer.Ordinal) && (written is null || read is null)
-        || (written is not StringComparer && written?.GetType() == read?.GetType());
 
     /// <summary>An entry of a dictionary, or an item of a set as a key without a value.</summary>
     private sealed record Entry(int Index, object? Key, object? Value);

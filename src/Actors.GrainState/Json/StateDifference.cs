@@ -11,7 +11,8 @@ internal enum Comparison
     /// <summary>All that a reader sets.</summary>
     Stored,
 
-    /// <summary>All that refuses a write. The rest is noted as a <see cref="Loss"/>.</summary>
+    /// <summary>All that cannot be stored. The rest is noted as a <see cref="Loss"/>, and refuses the write only if it is
+    /// <see cref="StateDifference.Avoidable"/>.</summary>
     Refused,
 
     /// <summary>Each field.</summary>
@@ -133,7 +134,7 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
         return _isUnstorable
             ? $"{_path} is a {shape.Type}, whose content is not stored. Use another type, give the member a [JsonConverter], or mark it "
                 + "with [JsonIgnore]."
-            : FindInFields(written, read, shape.Type, shape.Unstored, shape.IsOptIn ? LossKind.NotOptedIn : LossKind.NotStored);
+            : FindInFields(written, read, shape, shape.Unstored);
     }
 
     private bool IsIgnored(MemberInfo info) => comparison is Comparison.Handed && ClassMembers.IsIgnoredByAny(info);
@@ -158,29 +159,7 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
     private string? FindInForeign(object written, object read, ForeignShape shape) =>
         ((shape.IsFramework || written is Exception) && written.ToString() != read.ToString()) || DataTables.Differ(written, read)
             ? Changed(written, read)
-            : FindInFields(written, read, shape.Type, shape.OwnFields);
-
-    private string? FindInFields(object written, object read, Type type, FieldInfo[] fields, LossKind kind = LossKind.NotStored)
-    {
-        foreach (var field in fields)
-        {
-            var loss = new Loss(kind, type, Member.NameOf(field));
-            if (Losses.Contains(loss) || !IsLost(field, written, read))
-                continue;
-            if (comparison is not Comparison.Refused)
-                return Changed(written, read);
-            Losses.Add(loss);
-        }
-        return null;
-    }
-
-    /// <summary>An object that only the reader has made is most likely a cache.</summary>
-    private bool IsLost(FieldInfo field, object written, object read) =>
-        !field.FieldType.IsPointer
-        && !IsIgnored(field)
-        && (field.GetValue(written), field.GetValue(read)) is var (one, other)
-        && (one is not null || other is string or ValueType)
-        && !Strict.AreSame(one, other, new(field.FieldType));
+            : FindInFields(written, read, shape, shape.OwnFields);
 
     private bool AreSame(object? written, object? read, Place place)
     {
@@ -218,8 +197,12 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
         return null;
     }
 
-    private void Note(LossKind kind, Type type) =>
-        Losses.Add(_path.Members.LastOrDefault() is { } member ? new(kind, member.Owner, member.Name) : new(kind, type, ""));
+    private Loss Note(LossKind kind, Type type)
+    {
+        Loss loss = _path.Members.LastOrDefault() is { } member ? new(kind, member.Owner, member.Name) : new(kind, type, "");
+        Losses.Add(loss);
+        return loss;
+    }
 
     /// <summary>Values stay out of it: the message goes to logs and callers.</summary>
     private string Changed(object? written, object? read) =>

@@ -43,6 +43,8 @@ internal sealed partial class StateJson : IInspectedSerializer
 
     /// <inheritdoc/>
     /// <exception cref="JsonSerializationException">The state would not read back equal.</exception>
+    /// <exception cref="InvalidDataException">A class of the application loses a field or a comparer. No other JSON would keep it, so
+    /// the serializers that fall back on Json.NET pass this exception on.</exception>
     public BinaryData Serialize<T>(T? input)
     {
         var form = new StateForm(_shapes.IsListed);
@@ -52,6 +54,8 @@ internal sealed partial class StateJson : IInspectedSerializer
             draft = shorter;
         if (draft.Refusal is not null)
             throw Advise(input) ?? draft.Refusal;
+        if (draft.Avoidable is { } loss)
+            throw new InvalidDataException(loss);
         if (draft.Writer.FirstNewForm is { } member && _setup.MayRollBack())
             throw TooEarly(member);
         if (draft.Losses.Any())
@@ -121,7 +125,8 @@ internal sealed partial class StateJson : IInspectedSerializer
                 json,
                 check.Find(state, read, new(typeof(T))) is { } difference ? new(difference) : null,
                 check.Losses,
-                check.Suspects
+                check.Suspects,
+                check.Avoidable
             );
         }
         catch (JsonSerializationException refusal)
@@ -184,12 +189,14 @@ internal sealed partial class StateJson : IInspectedSerializer
     /// <param name="Refusal">Why it must not be stored; null if it may.</param>
     /// <param name="Losses">What it loses all the same.</param>
     /// <param name="Suspects">The members on the way to what has failed or changed.</param>
+    /// <param name="Avoidable">See <see cref="StateDifference.Avoidable"/>.</param>
     private readonly record struct Draft(
         StateWriter Writer,
         byte[] Json,
         JsonSerializationException? Refusal,
         IEnumerable<Loss> Losses,
-        IEnumerable<Member> Suspects
+        IEnumerable<Member> Suspects,
+        string? Avoidable = null
     )
     {
         /// <summary>How many members read back changed. A refusal outweighs them all.</summary>

@@ -1,3 +1,4 @@
+using System.Collections;
 using System.Dynamic;
 using System.Text.Json;
 
@@ -38,6 +39,8 @@ internal sealed partial class StateReader
         if (empty is null)
             return Note(header.Id, made.Create(items, comparer));
         made.Fill(empty, items);
+        if (made is IDictionaryShape map && made.IsPlain && _referencesFollowed == followed && (empty as ICollection)?.Count < items.Count)
+            ReportMerged(map);
         if (
             _referencesFollowed > followed
             && made.IsUnordered

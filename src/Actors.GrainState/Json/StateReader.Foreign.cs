@@ -60,7 +60,13 @@ internal sealed partial class StateReader
     {
         var converter = place.Converter ?? (place.In(_shapes) as ForeignShape)?.Converter;
         if (converter is not { CanRead: true } || ForeignShape.IsExact(converter))
-            return place.Type == typeof(JToken) || place.Type == typeof(JValue) ? JValue.CreateNull() : DefaultOf(place.Type);
+        {
+            var value = place.Type == typeof(JToken) || place.Type == typeof(JValue) ? JValue.CreateNull() : DefaultOf(place.Type);
+            // An ImmutableArray that is not set is stored as null.
+            if (value is ValueType && place.In(_shapes) is not CollectionShape)
+                Report.MisplacedNull ??= $"{Path}";
+            return value;
+        }
         try
         {
             return ReadForeign(node, place, place.In(_shapes), default) ?? DefaultOf(place.Type);

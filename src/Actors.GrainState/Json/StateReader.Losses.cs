@@ -21,13 +21,27 @@ internal sealed partial class StateReader
     private void CheckConversion(string stored, object value)
     {
         Report.Dates |= Conversions.OrderOf(stored, value);
-        var isGuess = Conversions.IsGuess(stored, value, _shapes.Formats);
-        if (!isGuess && !Conversions.IsRounded(stored, value))
-            return;
+        if (Conversions.IsGuess(stored, value, _shapes.Formats))
+            ReportConversion($"{Path} is an ambiguous number or date.");
+        else if (Conversions.IsRounded(stored, value))
+            ReportConversion(Conversions.IsNearest(stored, value) ? null : $"{Path} has a number that a {value.GetType()} cannot hold.");
+    }
+
+    /// <summary>Numbers as keys merge only if the dictionary was retyped. Other keys may have been stored by the present class.</summary>
+    private void ReportMerged(IDictionaryShape shape) =>
+        ReportConversion(
+            Type.GetTypeCode(shape.Key.Place.Type) is >= TypeCode.SByte and <= TypeCode.Decimal
+                ? $"{Path} has keys that are the same {shape.Key.Place.Type}."
+                : null
+        );
+
+    /// <param name="misfit">Why the read must be refused; null if it may go on.</param>
+    private void ReportConversion(string? misfit)
+    {
         var loss = new Loss(LossKind.Converted, _class, Path.LastName);
         Report.Losses.Add(loss);
-        if (isGuess && !Report.Guesses.ContainsKey(loss))
-            Report.Guesses[loss] = $"{Path}";
+        if (misfit is not null)
+            Report.Misfits.TryAdd(loss, misfit);
     }
 
     private void ReportUnknown(Target target, IEnumerable<StoredMember> unknown)

@@ -51,7 +51,10 @@ internal sealed partial class StateReader
     {
         // The member was nullable when it was written.
         if (stored is { Node.ValueKind: JsonValueKind.Null, IsDefault: false } && member.Default is IConvertible)
+        {
+            Report.MisplacedNull ??= $"{Path}";
             return;
+        }
         var isScalar = place.In(_shapes) is ScalarShape && place.Converter is null;
         var before = isScalar && member.IsPlain ? null : member.Peek(target.Value);
         var present = before is null || isScalar ? default : PresentOf(target, member, before);

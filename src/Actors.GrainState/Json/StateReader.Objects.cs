@@ -114,18 +114,22 @@ internal sealed partial class StateReader
         var (before, depth) = (field.Peek(target.Value), Path.Depth);
         if (shown is null || (before is not null && _filled.Contains(before)))
             return;
+        var misfits = Report.Misfits.Count;
         try
         {
             var value = Read(shown.Node, field.Place, new(before));
             field.Set(target.Value, value);
-            if (!AreSame(value, shown.Member!.Peek(target.Value), field.Place))
-                field.Set(target.Value, before);
+            if (AreSame(value, shown.Member!.Peek(target.Value), field.Place))
+                return;
+            field.Set(target.Value, before);
         }
         catch (Newtonsoft.Json.JsonException)
         {
-            // The property shows something else.
             Path.ReturnTo(depth);
         }
+        // The property shows something else.
+        while (Report.Misfits.Count > misfits)
+            Report.Misfits.RemoveAt(misfits);
     }
 
     private void ReadUnknown(Target target)

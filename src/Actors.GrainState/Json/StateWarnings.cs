@@ -61,8 +61,8 @@ internal sealed class StateWarnings(string storage, ILogger logger, StateLosses?
             LossKind.Untyped => "In grain storage '{Storage}', each object in {Members} of {Class} comes back as a JsonElement, because "
                 + "System.Text.Json does not store its type. Expect a JsonElement there, or declare the type.",
             LossKind.Converted => "A state in grain storage '{Storage}' has a value that does not fit the type of {Members} of {Class}. "
-                + "The read has rounded the value or guessed its format, and the grain's next write stores the result. Restore the type "
-                + "or the DateFormatString with which the value was written, or give the member a [JsonConverter].",
+                + "The read has rounded the value, guessed its format or merged its keys, and the grain's next write stores the result. "
+                + "Restore the type, format or comparer with which the value was written, or give the member a [JsonConverter].",
             _ => "In grain storage '{Storage}', {Members} of {Class} comes back changed. A converter, a callback such as [OnDeserialized], "
                 + "or ISerializable decides its value. Correct that code if the change is not intended.",
         };
@@ -103,6 +103,6 @@ internal enum LossKind
     /// <summary>System.Text.Json keeps the JSON of a value, but not its type.</summary>
     Untyped,
 
-    /// <summary>A stored value was rounded, or its format was guessed, to fit the type of its member.</summary>
+    /// <summary>A stored value was changed to fit the type of its member.</summary>
     Converted,
 }

@@ -67,8 +67,11 @@ internal sealed class StateCodec(
                 if (loss.Kind is LossKind.NoMember && !change.MayHaveMore && OwnJson is not null)
                     return $"{loss.Class} has no member '{loss.Member}', so the grain would lose its value. Correct the name, or remove "
                         + "the member. 'actors state set --raw' keeps it.";
-                else if (change is { IsRevert: false, IsCopy: false } && report.Guesses.TryGetValue(loss, out var path))
-                    return $"{path} is an ambiguous number or date. Write a number as 1234.56, and a date as 2026-12-31.";
+            var isTyped = change is { IsRevert: false, IsCopy: false };
+            if (report.Misfit is { } misfit && (isTyped || !report.IsSecondOpinion))
+                return $"{misfit} Give a value that the member can hold. Write a number as 1234.56, and a date as 2026-12-31.";
+            if (isTyped && report is { IsSecondOpinion: false, MisplacedNull: { } path })
+                return $"{path} is null, which its type cannot hold. Give a value, or make the member nullable.";
             return state is null ? "The grain would get null. Clear the state instead." : null;
         }
         catch (Exception cause)

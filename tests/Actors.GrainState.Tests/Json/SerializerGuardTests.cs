@@ -106,14 +106,15 @@ public sealed class SerializerGuardTests : IDisposable
     }
 
     [Fact]
-    public async Task A_guess_at_day_and_month_of_an_earlier_state_is_a_notice()
+    public async Task A_guess_at_day_and_month_of_an_earlier_state_is_refused()
     {
         await WriteAsync(_silos.Release06(), new Order());
         _silos.Replace(_ => """{"$id":"1","Due":"04/03/2024"}""");
         Assert.Equal(3, (await ReadAsync<Order>(_silos.WithJson(json => json.DateFormatString = "dd/MM/yyyy"))).Due.Month);
-        await ReadAsync<Order>(_silos.Present());
-        Assert.Contains("DateFormatString", Assert.Single(_silos.Warnings), StringComparison.Ordinal);
-        Assert.Contains("'Due'", Assert.Single(await _silos.ProblemsAsync()).Detail, StringComparison.Ordinal);
+        await RequireRefusedAsync<Order>(
+            _silos.Present(),
+            "'Due' is an ambiguous number or date. Restore the type or the DateFormatString"
+        );
     }
 
     [Fact]

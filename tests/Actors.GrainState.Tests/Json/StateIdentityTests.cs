@@ -47,7 +47,8 @@ public sealed class StateIdentityTests(StateReleases releases) : IClassFixture<S
     public void A_property_whose_object_has_changed_its_class_opens()
     {
         var state = new Machine().Next();
-        foreach (var release in new[] { releases.Of04, releases.Writer })
+        Assert.Throws<InvalidDataException>(() => releases.Writer.Serialize(state));
+        foreach (var release in new[] { releases.Of04, releases.Of06 })
             Assert.Equal(1, releases.Reader.Deserialize<Machine>(release.Serialize(state))!.Steps);
     }
 

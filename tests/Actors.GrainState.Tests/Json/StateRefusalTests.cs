@@ -90,25 +90,6 @@ public sealed class StateRefusalTests : IDisposable
     }
 
     [Fact]
-    public async Task Private_fields_with_data_are_named_once_for_their_class()
-    {
-        await WriteAsync(_silo, new Secretive { Name = "a" });
-        Assert.Empty(_silos.Warnings);
-        for (var write = 0; write < 3; write++)
-            await WriteAsync(_silo, new Secretive { Name = "a" }.Visit());
-        var warning = Assert.Single(_silos.Warnings);
-        Assert.Contains($"store '_visits', 'Last' of {typeof(Secretive)}", warning, StringComparison.Ordinal);
-        Assert.Equal("a", (await ReadAsync<Secretive>(_silo)).Name);
-    }
-
-    [Fact]
-    public async Task A_private_field_is_named_if_it_was_cleared_and_not_if_its_property_is_ignored()
-    {
-        await WriteAsync(_silo, new Trial { Days = 1 }.End());
-        Assert.Contains("store '_plan' of", Assert.Single(_silos.Warnings), StringComparison.Ordinal);
-    }
-
-    [Fact]
     public async Task What_a_converter_or_a_callback_changes_is_named_once()
     {
         await WriteAsync(_silo, Hold((new ConvertedStates.Stamped(), XElement.Parse("<a><b/></a>"), new InvalidOperationException("a"))));
@@ -136,15 +117,6 @@ public sealed class StateRefusalTests : IDisposable
         Assert.Equal("a", (await ReadAsync<Demanding>(_silo, "earlier")).Value);
 
         Assert.Equal(["Value", "Note"], _silos.Warnings.Select(text => Regex.Match(text, @"'(\w+)', which .* required").Groups[1].Value));
-    }
-
-    [Fact]
-    public async Task A_member_of_a_data_contract_that_has_only_an_id_is_named()
-    {
-        await WriteAsync(_silo, new Contracted { Stored = 1, Cache = 2 });
-        Assert.Empty(_silos.Warnings);
-        await WriteAsync(_silo, new Contracted { Forgotten = 3 });
-        Assert.Matches(@"store 'Forgotten' of .* add \[DataMember\]", Assert.Single(_silos.Warnings));
     }
 
     [Theory]
@@ -180,13 +152,6 @@ public sealed class StateRefusalTests : IDisposable
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Only there is this path no address.");
         await WriteAsync(_silo, Hold(new Dictionary<Uri, string> { [new("/var/a")] = "" }));
         Assert.Contains("comes back changed", Assert.Single(_silos.Warnings), StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task A_comparer_that_no_initializer_has_is_named()
-    {
-        await WriteAsync(_silo, Hold(new HashSet<string>(["a"], StringComparer.OrdinalIgnoreCase)));
-        Assert.Contains("comparers. 'Value' of", Assert.Single(_silos.Warnings), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -256,18 +221,6 @@ public sealed class StateRefusalTests : IDisposable
         public string? Note { get; set; }
     }
 
-    [DataContract]
-    private sealed class Contracted
-    {
-        [DataMember, Id(0)]
-        public int Stored { get; set; }
-
-        [Id(1)]
-        public int Forgotten { get; set; }
-
-        public int Cache { get; set; }
-    }
-
     private sealed class Range
     {
         public int From
@@ -316,51 +269,9 @@ public sealed class StateRefusalTests : IDisposable
         private void OnRead(StreamingContext context) => IsDirty = false;
     }
 
-    private sealed class Trial
-    {
-        private readonly List<string> _events = [];
-        private string? _plan = "trial";
-
-        public int Days { get; set; }
-
-        [JsonIgnore]
-        public IReadOnlyList<string> Events => _events;
-
-        public Trial End()
-        {
-            _events.Add($"{_plan} has ended");
-            _plan = null;
-            return this;
-        }
-    }
-
     private sealed class Headers
     {
         public Dictionary<string, int> ByName { get; set; } = new(StringComparer.OrdinalIgnoreCase);
-    }
-
-    private sealed class Secretive
-    {
-        private readonly object _gate = new();
-        private string? _name;
-        private int _visits;
-
-        [NonSerialized]
-        private string? _cache;
-
-        public string? Name
-        {
-            get => _name;
-            set => _name = value;
-        }
-        private string? Last { get; set; }
-
-        public Secretive Visit()
-        {
-            lock (_gate)
-                Last = _cache ??= $"visit {++_visits}";
-            return this;
-        }
     }
 
     private sealed record Counted(string Name, List<int> Numbers)

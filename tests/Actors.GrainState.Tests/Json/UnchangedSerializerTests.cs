@@ -78,7 +78,7 @@ public sealed class UnchangedSerializerTests : IDisposable
     }
 
     [Theory, InlineData("default"), InlineData("no ids"), InlineData("compressed")]
-    public async Task A_retyped_member_is_a_notice_if_its_value_changes(string name)
+    public async Task A_retyped_member_is_refused_if_its_value_changes(string name)
     {
         var silo = _silos.Build(Setups[name]);
         await RetypeAsync(20.00m, 20L, isReported: false);
@@ -87,13 +87,42 @@ public sealed class UnchangedSerializerTests : IDisposable
         await RetypeAsync(0.1 + 0.2, 0.1 + 0.2, isReported: false);
         await RetypeAsync(19.99m, "19.99", isReported: false);
         await RetypeAsync(99, (DayOfWeek)99, isReported: false);
-        await RetypeAsync(19.99m, 20L);
-        await RetypeAsync("19,99", 1999m);
-        await RetypeAsync(5, true);
-        await RetypeAsync(16_777_217, 16_777_216f);
-        await RetypeAsync(9_007_199_254_740_993, 9_007_199_254_740_992d);
-        await RetypeAsync("03.04.2026", new DateTime(2026, 3, 4));
+        await RetypeAsync("1,999.50", 1999.5m, isReported: false);
+        await RetypeAsync(19.99, 19.99f, isReported: false);
+        await RetypeAsync(16_777_217d, 16_777_216f);
         await RequireNoticeAsync("'Value'");
+        await RequireRoundedAsync(0.1 + 0.2, 0.3f);
+        await RequireRoundedAsync(1e-40, 0m);
+        await RefusedAsync<decimal, long>(19.99m);
+        await RefusedAsync<double, int?>(0.5);
+        await RefusedAsync<double, System.Numerics.BigInteger>(19.99);
+        await RefusedAsync<double[], List<short>>([1, 2.5]);
+        await RefusedAsync<string, decimal>("19,99");
+        await RefusedAsync<int, bool>(5);
+        await RefusedAsync<int, Small>(300);
+        await RefusedAsync<int, float>(16_777_217);
+        await RefusedAsync<long, double>(9_007_199_254_740_993);
+        await RefusedAsync<decimal, double>(12_345_678_901_234_567.89m);
+        await RefusedAsync<double, float>(1e300);
+        await RefusedAsync<double, decimal>(1e40);
+        await RefusedAsync<string, DateTime>("03.04.2026");
+        await RefusedAsync<Dictionary<string, int>, Dictionary<decimal, int>>(new() { ["19,99"] = 1 });
+
+        async Task RequireRoundedAsync<TNew>(double stored, TNew read)
+        {
+            await WriteAsync(silo, Hold(stored), $"{typeof(TNew)}");
+            Assert.Equal(read, (await ReadAsync<Holder<TNew>>(silo, $"{typeof(TNew)}")).Value);
+        }
+
+        async Task RefusedAsync<TOld, TNew>(TOld stored)
+        {
+            var state = $"{Guid.NewGuid():N}";
+            await WriteAsync(silo, Hold(stored), state);
+            var failure = await Record.ExceptionAsync(() => ReadAsync<Holder<TNew>>(silo, state));
+            Assert.True(failure is InvalidDataException, $"{stored} as {typeof(TNew)}: {failure}");
+            Assert.Contains("'Value", failure.Message, StringComparison.Ordinal);
+            Assert.Equal(stored, (await ReadAsync<Holder<TOld>>(silo, state)).Value);
+        }
 
         async Task RetypeAsync<TOld, TNew>(TOld stored, TNew read, bool isReported = true)
         {
@@ -102,6 +131,23 @@ public sealed class UnchangedSerializerTests : IDisposable
             await WriteAsync(silo, Hold(stored), state);
             Assert.Equal((read, isReported), ((await ReadAsync<Holder<TNew>>(silo, state)).Value, _silos.Warnings.Any()));
         }
+    }
+
+    [Fact]
+    public async Task Keys_that_a_retyped_dictionary_would_merge_are_refused()
+    {
+        var silo = _silos.Present();
+        await WriteAsync(silo, Hold(new Dictionary<string, int> { ["7"] = 1, ["007"] = 2 }));
+        var failure = await Assert.ThrowsAsync<InvalidDataException>(() => ReadAsync<Holder<Dictionary<int, int>>>(silo));
+        Assert.Contains("'Value' has keys", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_property_that_shows_a_marked_field_in_another_unit_refuses_no_read()
+    {
+        var silo = _silos.Present();
+        await WriteAsync(silo, Hold(19.99m));
+        Assert.Equal(0, (await ReadAsync<Cents>(silo)).Value);
     }
 
     [Theory, InlineData("no ids"), InlineData("camelCase"), InlineData("compressed")]
@@ -123,19 +169,44 @@ public sealed class UnchangedSerializerTests : IDisposable
     [InlineData("""{"Due":"03.04.2026"}""", "'Due'")]
     [InlineData("""{"Due":"3/4/26 10:00"}""", "'Due'")]
     [InlineData("""{"Days":{"3/4/2026":1}}""", "'Days[3/4/2026]'")]
+    [InlineData("""{"Total":19.99}""", "'Total'")]
+    [InlineData("""{"Total":""}""", "Total")]
     [InlineData("""{"Price":"19.99","Due":"2026-04-03","Note":"19,99","Days":{"04/13/2026":1}}""", null)]
-    public void An_edit_with_an_ambiguous_value_is_refused(string json, string? member)
+    public void An_edit_with_a_value_that_a_read_would_change_is_refused(string json, string? member)
     {
+        var import = ImportOf(json);
         foreach (var name in new[] { "default", "no ids" })
         {
             var silo = (WriteOnceGrainStorage)_silos.Build(Setups[name]);
-            var import = new StateChange(new(CartStorage.Grain, "state"), new BinaryData(json).ToArray(), null) { MayHaveMore = true };
-            Assert.Contains(member ?? "accepted", silo.ProblemOf<Offer>(import) ?? "accepted", StringComparison.Ordinal);
-            Assert.Null(silo.ProblemOf<Offer>(import with { IsRevert = true }) ?? silo.ProblemOf<Offer>(import with { IsCopy = true }));
+            Assert.All([import, import with { IsRevert = true }, import with { IsCopy = true }], change =>
+                Assert.Contains(member ?? "accepted", silo.ProblemOf<Offer>(change) ?? "accepted", StringComparison.Ordinal)
+            );
         }
     }
 
+    [Theory]
+    [InlineData("""{"Total":null}""", "'Total' is null")]
+    [InlineData("""{"Price":null}""", "'Price' is null")]
+    [InlineData("""{"Key":null}""", "'Key' is null")]
+    [InlineData("""{"Day":null}""", "'Day' is null")]
+    [InlineData("""{"Size":null}""", "'Size' is null")]
+    [InlineData("""{"Counts":[1,null]}""", "'Counts[1]' is null")]
+    [InlineData("""{"Days":{"2026-04-03":null}}""", "'Days[2026-04-03]' is null")]
+    [InlineData("""{"Due":null,"Note":null,"Days":null,"Counts":null,"$default:Size":null}""", null)]
+    public void An_edit_with_a_null_that_its_member_cannot_hold_is_refused(string json, string? refusal)
+    {
+        var (silo, import) = ((WriteOnceGrainStorage)_silos.Present(), ImportOf(json));
+        Assert.All([import, import with { MayHaveMore = false }], change =>
+            Assert.Contains(refusal ?? "accepted", silo.ProblemOf<Offer>(change) ?? "accepted", StringComparison.Ordinal)
+        );
+        // The member was nullable when a grain stored these bytes.
+        Assert.Null(silo.ProblemOf<Offer>(import with { IsRevert = true }) ?? silo.ProblemOf<Offer>(import with { IsCopy = true }));
+    }
+
     public void Dispose() => _silos.Dispose();
+
+    private static StateChange ImportOf(string json) =>
+        new(new(CartStorage.Grain, "state"), new BinaryData(json).ToArray(), null) { MayHaveMore = true };
 
     private static Action<IServiceCollection> Json(Action<JsonSerializerSettings> change) =>
         services => services.Configure<OrleansJsonSerializerOptions>(options => change(options.JsonSerializerSettings));
@@ -157,6 +228,11 @@ public sealed class UnchangedSerializerTests : IDisposable
         Web = 1,
     }
 
+    private enum Small : byte
+    {
+        None,
+    }
+
     private sealed record Signup(bool Confirmed, string Token);
 
     private sealed record Confirmation(bool Confirmed);
@@ -165,7 +241,24 @@ public sealed class UnchangedSerializerTests : IDisposable
 
     private sealed record Renamed(Channel By, int Visits);
 
-    private sealed record Offer(decimal Price, DateTime? Due, string Note, Dictionary<DateTime, int> Days);
+    private sealed record Offer(decimal Price, DateTime? Due, string Note, Dictionary<DateTime, int> Days)
+    {
+        public long Total { get; set; }
+        public Guid Key { get; set; }
+        public (int, int) Size { get; set; }
+        public System.Collections.Immutable.ImmutableArray<int> Counts { get; set; }
+
+        [JsonConverter(typeof(Newtonsoft.Json.Converters.StringEnumConverter))]
+        public DayOfWeek Day { get; set; }
+    }
+
+    private sealed class Cents
+    {
+        [Id(0)]
+        private readonly long _value = 0;
+
+        public decimal Value => _value / 100m;
+    }
 
     private sealed class Tags : List<string>
     {
