@@ -10,13 +10,15 @@ namespace Actors;
 /// if (!decision.Won) Console.WriteLine($"Too late: {decision.Value}.");
 /// </code>
 /// </summary>
-/// <typeparam name="T">Anything that can be serialised. Null, 0 and empty are values like any other.</typeparam>
+/// <typeparam name="T">Written as JSON, with its public properties and fields. Null, 0 and empty are values like any
+/// other.</typeparam>
 public interface IWriteOnce<T>
 {
     /// <summary>Proposes a value, and returns the value that the variable has permanently.</summary>
     /// <param name="value">The value to propose.</param>
     /// <param name="cancellationToken">Stops waiting. The proposal may win all the same.</param>
-    /// <exception cref="ArgumentException">The value is too large, or has text with an unpaired surrogate.</exception>
+    /// <exception cref="ArgumentException">The value is too large, would not read back equal, or has text with an unpaired surrogate.
+    /// Nothing was proposed.</exception>
     /// <exception cref="NoQuorumException">Too few nodes answer. The proposal may yet win.</exception>
     /// <exception cref="UnknownOutcomeException">No answer before the deadline. The proposal may yet win.</exception>
     Task<Decision<T>> TryInitializeAsync(T value, CancellationToken cancellationToken = default) =>

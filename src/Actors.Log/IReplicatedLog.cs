@@ -27,7 +27,8 @@ public interface IReplicatedLog<T> : IAsyncDisposable
     /// <returns>The slot that holds it.</returns>
     /// <exception cref="UnknownOutcomeException">The entry may yet get in: ask again under the same id. Or the id is so old that this
     /// attempt does not count, and it is forgotten whether an earlier one did.</exception>
-    /// <exception cref="ArgumentException">The entry is too large, or has text with an unpaired surrogate.</exception>
+    /// <exception cref="ArgumentException">The entry is too large, would not read back equal, or has text with an unpaired surrogate.
+    /// Nothing was appended.</exception>
     /// <exception cref="LogFullException">More than 32 MiB wait to be appended here, perhaps because there is no quorum.
     /// Nothing was done. Without a caller's id, an entry waits for admission instead, and may be shed: see
     /// <see cref="UnknownOutcomeException.IsOverloaded"/>.</exception>

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Actors.Values;
 
 namespace Actors.Log;
 
@@ -22,6 +23,6 @@ public static class LogExtensions
     {
         options ??= new LogOptions();
         options.Validate();
-        return new ReplicatedLog<T>(registers, name, options, StrictJson.Of(json), time ?? TimeProvider.System);
+        return new ReplicatedLog<T>(registers, name, options, ValueJson<T>.Of(json), time ?? TimeProvider.System);
     }
 }

@@ -1,12 +1,12 @@
 using System.Runtime.CompilerServices;
-using System.Text.Json;
 using Actors.Infrastructure;
 using Actors.Protocol.Log;
+using Actors.Values;
 
 namespace Actors.Log;
 
 /// <inheritdoc cref="IReplicatedLog{T}"/>
-internal sealed class ReplicatedLog<T>(IRegisters registers, string name, LogOptions options, JsonSerializerOptions json, TimeProvider time)
+internal sealed class ReplicatedLog<T>(IRegisters registers, string name, LogOptions options, ValueJson<T> json, TimeProvider time)
     : IReplicatedLog<T>
 {
     private readonly LogSlots _slots = new(registers, name);
@@ -25,7 +25,7 @@ internal sealed class ReplicatedLog<T>(IRegisters registers, string name, LogOpt
 
     private async Task<long> AdmitAsync(T entry, EntryId? given, CancellationToken cancellationToken)
     {
-        var payload = JsonSerializer.SerializeToUtf8Bytes(entry, json);
+        var payload = json.Write(entry);
         if (payload.Length > SlotBatch.BytesMax)
             throw new ArgumentException(
                 $"An entry has at most {SlotBatch.BytesMax} bytes of JSON; this one has {payload.Length}.",
@@ -131,7 +131,7 @@ internal sealed class ReplicatedLog<T>(IRegisters registers, string name, LogOpt
     {
         var entries = new List<T>();
         foreach (var entry in applied.Fresh)
-            if (TolerantJson.TryRead<T>(entry.Payload.Span, json, out var value))
+            if (TolerantJson.TryRead<T>(entry.Payload.Span, json.Widest.Options, out var value))
                 entries.Add(value!);
         return entries.Count > 0 ? new LogSlot<T>(applied.Slot, entries) : null;
     }

@@ -135,9 +135,11 @@ public sealed class LockService : IAsyncDisposable
     /// The job. It gets the fencing token of the attempt, which is greater than those of all earlier attempts, and a token that is
     /// cancelled when the attempt is over: see <see cref="HeldLock.Lost"/>.
     /// </param>
-    /// <param name="cancellationToken">Ends the call, and the attempt if this caller makes it.</param>
-    /// <exception cref="ArgumentException">The name is not valid, or the result is too large. Then the next caller makes an
-    /// attempt.</exception>
+    /// <param name="cancellationToken">Ends the call, and the attempt if this caller makes it. A job that returns a result is recorded
+    /// all the same.</param>
+    /// <exception cref="ArgumentException">The name is not valid, or no <typeparamref name="T"/> would read back equal: the job has not
+    /// begun. Or the job has finished, and its result was too large or would not read back equal: the run counts, and every caller gets
+    /// this exception.</exception>
     /// <inheritdoc cref="TryAcquireAsync" path="/exception"/>
     public Task<T> RunOnceAsync<T>(
         string runName,
@@ -147,8 +149,8 @@ public sealed class LockService : IAsyncDisposable
     {
         if (runName is not { Length: >= 1 and <= RunNameMax })
             throw new ArgumentException($"The name of a run has 1 to {RunNameMax} characters.", nameof(runName));
-        var result = _registers.WriteOnce<T>($"{_name}/once/{runName}");
-        return new OnceRun<T>(this, $"once/{runName}", result, _time).RunAsync(job, cancellationToken);
+        var result = new RunResult<T>(_registers, new($"{_name}/once/{runName}"), _time);
+        return new OnceRun<T>(this, $"once/{runName}", result).RunAsync(job, cancellationToken);
     }
 
     /// <summary>The clock that measures the leases.</summary>

@@ -18,6 +18,21 @@ internal sealed class MachineRegisters(IRegisters registers, string name, StateM
 
     public TrimVeto Veto { get; } = new(new LogSlots(registers, $"{name}/whole"), options.SnapshotDistance);
 
+    /// <summary>Whether commands and hashes may have public fields. A replica of 0.9 ignores fields, and would compute another state. So
+    /// the first process to ask decides it permanently: yes, unless the log has begun without that decision.</summary>
+    /// <exception cref="RegisterException">There was no answer.</exception>
+    public async Task<bool> AllowsFieldsAsync(CancellationToken cancellationToken)
+    {
+        var choice = Log.Of($"{name}/fields");
+        if (await choice.ReadAsync(0, cancellationToken).ConfigureAwait(false) is not { } winner)
+        {
+            var isNew = await Log.ReadAsync(0, cancellationToken).ConfigureAwait(false) is null;
+            var own = new RegisterValue(isNew ? "true"u8.ToArray() : "false"u8.ToArray(), "application/json");
+            winner = await choice.DecideAsync(0, new(ProposalId.New(), own), cancellationToken).ConfigureAwait(false);
+        }
+        return winner.Value.Bytes.Span.SequenceEqual("true"u8);
+    }
+
     /// <summary>Trims all that the two newest snapshots make unnecessary. They are decided, so a quorum holds them. The newest must be the
     /// caller's own, and the other one must be valid; otherwise, or under a veto, nothing is trimmed.</summary>
     /// <param name="own">The first slot after those in the snapshot that the caller has written.</param>
@@ -79,6 +94,9 @@ internal sealed record MachineHost(
 )
 {
     public string Name => Registers.Log.Name;
+
+    /// <inheritdoc cref="MachineRegisters.AllowsFieldsAsync" path="/summary"/>
+    public bool AllowsFields { get; init; }
 
     public ILogger Logger => Registers.Log.Logger;
 

@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using System.IO.Pipelines;
 using System.Text.Json;
 using Actors.Protocol.Log;
 using Actors.Runtime;
@@ -82,6 +81,9 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
     }
 
     public LogDriver Driver { get; }
+
+    /// <inheritdoc cref="MachineHost.AllowsFields"/>
+    public bool AllowsFields => _host.AllowsFields;
 
     /// <inheritdoc cref="MachineHealth.Misfit"/>
     public Exception? Misfit => _health.Misfit;
@@ -217,14 +219,8 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
             return null;
         try
         {
-            return await SnapshotBody<TState, TResult>
-                .UnpackAsync(
-                    PipeReader.Create(bytes).AsStream(),
-                    host.Options.SnapshotBytesMax,
-                    isNullable,
-                    host.Options.Json,
-                    cancellationToken
-                )
+            return await new SnapshotJson<TState, TResult>(host)
+                .UnpackAsync(bytes, manifest.StateHash, isNullable, cancellationToken)
                 .ConfigureAwait(false);
         }
         catch (Exception exception) when (TolerantJson.IsUnreadable(exception))
@@ -309,7 +305,9 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
         {
             if (!await IsWantedAsync().ConfigureAwait(false))
                 return;
-            var hash = await StateHash.OfAsync(body.State, _host.Options.Json, cancellationToken).ConfigureAwait(false);
+            // Before a hash is decided: a corrected class has another hash, and would diverge from it when it replays the log.
+            var (ofBody, ofHash) = new SnapshotJson<TState, TResult>(_host).Choose(body);
+            var hash = await StateHash.OfAsync(body.State, ofHash, cancellationToken).ConfigureAwait(false);
             var (isFirst, agreed) = await _host.Registers.Comparison.AgreeAsync(next, hash, cancellationToken).ConfigureAwait(false);
             if (agreed != hash)
                 Driver.Stop(_health.StopFor(new StateDivergedException(_host.Name, next, hash, agreed)));
@@ -322,7 +320,7 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
             await using (var compressed = new BrotliStream(bytes.Writer.AsStream(leaveOpen: true), CompressionLevel.Fastest))
             await using (var json = new BoundedStream(compressed, _host.SnapshotBytesMax))
             {
-                await JsonSerializer.SerializeAsync(json, body, _host.Options.Json, cancellationToken).ConfigureAwait(false);
+                await JsonSerializer.SerializeAsync(json, body, ofBody, cancellationToken).ConfigureAwait(false);
                 size = json.Position;
             }
             var packed = await bytes.CompleteAsync().ConfigureAwait(false);

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Actors.Infrastructure;
 using Actors.Protocol.Log;
+using Actors.Values;
 using Microsoft.Extensions.Logging;
 
 namespace Actors.Log.Machines;
@@ -19,7 +20,8 @@ namespace Actors.Log.Machines;
 /// <see cref="StateDivergedException"/> once the machine was found not to be deterministic, and <see cref="VersionUnknownException"/> once
 /// it follows later rules than this process knows.
 /// </remarks>
-/// <typeparam name="TState">Never changed once made, and written as JSON with snapshots.</typeparam>
+/// <typeparam name="TState">Never changed once made, and written as JSON with snapshots. While a state or a result would not read back
+/// equal, the machine takes no snapshot, keeps its log, and lists a problem.</typeparam>
 /// <typeparam name="TCommand">What changes the state; written as JSON.</typeparam>
 /// <typeparam name="TResult">The answer to a command. Kept for as long as a retry may come, and written as JSON with
 /// snapshots.</typeparam>
@@ -27,6 +29,7 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
 {
     private readonly string _name;
     private readonly StateMachineOptions _options;
+    private readonly ValueJson<TCommand> _json;
     private readonly TimeProvider _time;
     private readonly MachineRegisters _registers;
     private readonly LazyRunner<MachineRun<TState, TResult>> _running;
@@ -56,31 +59,30 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
         options ??= new StateMachineOptions();
         options.Validate();
         (_name, _options, _time) = (name, options with { Json = StrictJson.Of(options.Json) }, time ?? TimeProvider.System);
+        _json = ValueJson<TCommand>.Of(_options.Json);
         // A state that cannot be written could never be put in a snapshot, and that would show long after.
-        _ = JsonSerializer.Deserialize<TState>(JsonSerializer.SerializeToUtf8Bytes(initial, _options.Json), _options.Json);
+        _ = ValueJson<TState>.Of(_options.Json).Read(JsonSerializer.SerializeToUtf8Bytes(initial, _options.Json));
         _registers = new MachineRegisters(registers, name, _options, loggers?.CreateLogger(typeof(ReplicatedStateMachine<,,>).Namespace!));
         _commands = new(_registers.Log.Gate, name, options.Log.CallTime);
         _queries = new(_registers.Log.Gate, options.Log.CallTime, $"State machine '{name}'");
-        _running = new(token =>
-            MachineRun<TState, TResult>.StartAsync(
-                new MachineHost(
-                    _registers,
-                    _options,
-                    [.. OwnRules?.Select(rules => rules.Format) ?? LaterRules.Select(_ => 0)],
-                    IsOwn: OwnRules is not null,
-                    _time
-                ),
-                new MachineRules<TState, TResult>(initial, Apply, Upgraded, Loaded, Role, IsPatient, Limit),
-                token
-            )
-        );
+        _running = new(async token =>
+        {
+            int[] formats = [.. OwnRules?.Select(rules => rules.Format) ?? LaterRules.Select(_ => 0)];
+            var host = new MachineHost(_registers, _options, formats, IsOwn, _time)
+            {
+                AllowsFields = !IsOwn && await _registers.AllowsFieldsAsync(token).ConfigureAwait(false),
+            };
+            return await MachineRun<TState, TResult>
+                .StartAsync(host, new(initial, Apply, Upgraded, Loaded, Role, IsPatient, Limit), token)
+                .ConfigureAwait(false);
+        });
 
         (TState, TResult) Apply(TState state, ReadOnlyMemory<byte> command, int version) =>
             RestoreMark.Find(command.Span) is { } least
                 ? (Restored(state, least), default!)
                 : (version == 1 ? apply : OwnRules?[version - 2].Apply ?? LaterRules[version - 2])(
                     state,
-                    JsonSerializer.Deserialize<TCommand>(command.Span, _options.Json)!
+                    IsOwn ? JsonSerializer.Deserialize<TCommand>(command.Span, _options.Json)! : _json.Read(command.Span)
                 );
     }
 
@@ -129,6 +131,9 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
     /// <summary>The quota that its rules keep. Default: none.</summary>
     internal MachineLimit<TState>? Limit { get; init; }
 
+    /// <summary>Whether it is a machine of this library. Tests fix the JSON of those, so their values need no check.</summary>
+    private bool IsOwn => OwnRules is not null;
+
     /// <inheritdoc cref="ILogRegisters.Ended"/>
     internal CancellationToken Ended => _registers.Log.Ended;
 
@@ -141,7 +146,8 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
 
     /// <summary>Applies a command, exactly once for an id, even if it is repeated on another node. Linearizable.</summary>
     /// <returns>The result of the command. A repetition returns the first result.</returns>
-    /// <exception cref="ArgumentException">The command is too large, or has text with an unpaired surrogate.</exception>
+    /// <exception cref="ArgumentException">The command is too large, would not read back equal, or has text with an unpaired surrogate.
+    /// Nothing has changed.</exception>
     /// <exception cref="CommandFailedException">The machine threw, and nothing has changed.</exception>
     /// <exception cref="IdReusedException">The id was used for another command.</exception>
     /// <exception cref="LogFullException">Too much waits here: see
@@ -152,7 +158,7 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
     /// <summary>Applies a command under the caller's id, or under a new one.</summary>
     internal async Task<TResult> AdmitAsync(TCommand command, EntryId? id, CancellationToken cancellationToken)
     {
-        var payload = JsonSerializer.SerializeToUtf8Bytes(command, _options.Json);
+        var (payload, form) = IsOwn ? (JsonSerializer.SerializeToUtf8Bytes(command, _options.Json), _json.Given) : _json.WriteNarrow(command);
         if (payload.Length > SlotBatch.BytesMax)
             throw new ArgumentException(
                 $"A command has at most {SlotBatch.BytesMax} bytes of JSON; this one has {payload.Length}.",
@@ -163,6 +169,8 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
         using var turn = await _commands.EnterAsync(id, payload.Length, cancellationToken).ConfigureAwait(false);
         try
         {
+            if (form != _json.Given && !(await RunAsync(turn.Token).ConfigureAwait(false)).AllowsFields)
+                throw FieldsRefusal(command);
             return await SendAsync(payload, id, renews: null, turn.Token).ConfigureAwait(false);
         }
         catch (Exception failure)
@@ -171,6 +179,13 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
             throw;
         }
     }
+
+    private ArgumentException FieldsRefusal(TCommand command) =>
+        new(
+            $"State machine '{_name}' was begun by release 0.9 or earlier, which ignores public fields, so the command was not sent. "
+                + new ValueDifference(_json.Given.Options).Find(command, _json.Read(JsonSerializer.SerializeToUtf8Bytes(command, _options.Json))),
+            nameof(command)
+        );
 
     private async Task<TResult> SendAsync(byte[] payload, EntryId? given, TimeSpan? renews, CancellationToken cancellationToken)
     {

@@ -12,7 +12,7 @@ internal readonly record struct UsageKey(UsageKind Kind, string Name, string? St
     public static readonly string[] Families = [GrainLogNames.Fences, GrainLogNames.Names, GrainLogKinds.Journals];
 
     /// <summary>How the logs end that state machines and queues keep beside their own.</summary>
-    private static readonly string[] Companions = ["/snapshots", "/states", "/early", "/whole", "/progress", "/last"];
+    private static readonly string[] Companions = ["/snapshots", "/states", "/early", "/whole", "/fields", "/progress", "/last"];
 
     private static readonly string[] OfStates = [KeySpace.Log + GrainLogNames.States, KeySpace.LogFloor + GrainLogNames.States];
 

@@ -58,10 +58,40 @@ public sealed class RunOnceTests
             locks.RunOnceAsync<string>(Report, (_, _) => throw new InvalidOperationException("No paper."), Token)
         );
         Assert.Equal("No paper.", failure.Message);
-        await Assert.ThrowsAsync<ArgumentException>(() =>
-            locks.RunOnceAsync(Report, (_, _) => Task.FromResult(new string('x', 70_000)), Token)
-        );
         Assert.Equal("attempt 1", await locks.RunOnceAsync(Report, WriteAsync, Token));
+    }
+
+    [Theory(Timeout = Hang.AfterMs)]
+    [InlineData(70_000, 'x', "at most 65536 bytes")]
+    [InlineData(1, 0xd83d, "surrogate")]
+    public async Task A_finished_job_whose_result_cannot_be_stored_is_not_repeated(int length, int character, string cause)
+    {
+        await using var locks = new LockService(_registers);
+        var first = await Assert.ThrowsAsync<ArgumentException>(() =>
+            locks.RunOnceAsync(Report, (_, _) => Task.FromResult(new string((char)character, length)), Token)
+        );
+        var later = await Assert.ThrowsAsync<ArgumentException>(() => locks.RunOnceAsync(Report, WriteAsync, Token));
+        Assert.Equal((first.Message, 0), (later.Message, _attempts));
+        Assert.Contains("The job has finished", first.Message, StringComparison.Ordinal);
+        Assert.Contains(cause, first.Message, StringComparison.Ordinal);
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_job_that_finishes_after_its_caller_was_cancelled_is_recorded()
+    {
+        await using var locks = new LockService(_registers);
+        using var caller = new CancellationTokenSource();
+        var first = locks.RunOnceAsync(
+            Report,
+            async (_, _) =>
+            {
+                await caller.CancelAsync();
+                return "first";
+            },
+            caller.Token
+        );
+        Assert.Equal("first", await first);
+        Assert.Equal("first", await locks.RunOnceAsync(Report, WriteAsync, Token));
     }
 
     /// <summary>A caller that has waited for the lock, and not heard of the result, looks for it first.</summary>
