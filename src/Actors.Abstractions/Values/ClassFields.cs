@@ -21,7 +21,10 @@ internal static class ClassFields
     /// tuples.</summary>
     public static FieldInfo[] WithData(Type type) =>
         Data.GetValue(type, static type =>
-            [.. Of(type).Where(field => (IsTuple(type) || !IsOfFramework(field.DeclaringType!)) && !IsTool(field) && !IsIgnoredByAny(field))]
+            [
+                .. Of(type)
+                    .Where(field => (IsTuple(type) || !IsOfFramework(field.DeclaringType!)) && !IsTool(field) && !IsIgnoredByAny(field)),
+            ]
         );
 
     /// <summary>The class and its bases. The base comes first, so that its members keep their names whatever derives from it.</summary>
@@ -50,7 +53,10 @@ internal static class ClassFields
                 .SelectMany(each => each.GetCustomAttributes())
                 .Any(attribute =>
                     attribute is JsonIgnoreAttribute ignore
-                        ? ignore.Condition is JsonIgnoreCondition.Always or JsonIgnoreCondition.WhenWriting or JsonIgnoreCondition.WhenReading
+                        ? ignore.Condition
+                            is JsonIgnoreCondition.Always
+                                or JsonIgnoreCondition.WhenWriting
+                                or JsonIgnoreCondition.WhenReading
                         : attribute is NonSerializedAttribute || attribute.GetType().Name.Contains("Ignore", StringComparison.Ordinal)
                 )
         );

@@ -48,7 +48,8 @@ internal static class JsonContracts
     }
 
     /// <summary>Whether a converter of the application writes a type.</summary>
-    public static bool HasConverter(this JsonSerializerOptions options, Type type) => options.ContractOf(type)?.Converter.IsBuiltIn() is false;
+    public static bool HasConverter(this JsonSerializerOptions options, Type type) =>
+        options.ContractOf(type)?.Converter.IsBuiltIn() is false;
 
     public static bool IsBuiltIn(this JsonConverter converter) => converter.GetType().Assembly == typeof(JsonConverter).Assembly;
 

@@ -21,25 +21,32 @@ internal sealed class LossyTypes(JsonSerializerOptions options)
             return new("", "is an object, and would come back as a JsonElement. Declare its type, or use a JsonElement.");
         if (contract.ElementType is { } item)
             return Find(item)?.Inside("[…]");
-        if (contract.PolymorphismOptions?.DerivedTypes.Select(each => Find(each.DerivedType)).FirstOrDefault(each => each is not null) is { } derived)
+        if (
+            contract.PolymorphismOptions?.DerivedTypes.Select(each => Find(each.DerivedType)).FirstOrDefault(each => each is not null) is
+            { } derived
+        )
             return derived;
         if (contract.Kind is not JsonTypeInfoKind.Object || (type.IsAbstract && contract.PolymorphismOptions is not null))
             return null;
         if (type.IsAbstract)
             return new("", $"is a {type}, which is abstract. Declare a class, or mark {type.Name} with [JsonDerivedType].");
         var parameters = (contract.ConstructorAttributeProvider as ConstructorInfo)?.GetParameters().Length ?? 0;
-        if (contract.CreateObject is null && (parameters == 0 || contract.Properties.Count(each => each.AssociatedParameter is not null) < parameters))
+        if (
+            contract.CreateObject is null
+            && (parameters == 0 || contract.Properties.Count(each => each.AssociatedParameter is not null) < parameters)
+        )
             return new("", $"is a {type}, which no reader can create. Give it a public constructor whose parameters match its properties.");
         return contract
-                .Properties.Where(member => member.IsRead() && member is { CustomConverter: null, IsExtensionData: false })
-                .Where(member => member.AttributeProvider is not FieldInfo field || Varies(field))
-                .Select(member => Find(member.PropertyType)?.Inside($".{(member.AttributeProvider as MemberInfo)?.Name}"))
-                .FirstOrDefault(each => each is not null)
+            .Properties.Where(member => member.IsRead() && member is { CustomConverter: null, IsExtensionData: false })
+            .Where(member => member.AttributeProvider is not FieldInfo field || Varies(field))
+            .Select(member => Find(member.PropertyType)?.Inside($".{(member.AttributeProvider as MemberInfo)?.Name}"))
+            .FirstOrDefault(each => each is not null)
             ?? (MayRebuild(contract, parameters) ? null : FindUnread(contract));
     }
 
     private static Difference? FindUnread(JsonTypeInfo contract) =>
-        Array.Find(ClassFields.WithData(contract.Type), field => contract.MemberOf(field)?.IsRead() is not true && Varies(field)) is { } lost
+        Array.Find(ClassFields.WithData(contract.Type), field => contract.MemberOf(field)?.IsRead() is not true && Varies(field))
+            is { } lost
             ? JsonContracts.Unread(lost, contract.MemberOf(lost))
             : null;
 

@@ -72,7 +72,8 @@ internal sealed class PlainTypes(JsonSerializerOptions options)
 
     private bool IsPlainObject(JsonTypeInfo contract) =>
         contract is { PolymorphismOptions: null, OnDeserializing: null, OnDeserialized: null }
-        && (contract.PreferredPropertyObjectCreationHandling ?? options.PreferredObjectCreationHandling) is JsonObjectCreationHandling.Replace
+        && (contract.PreferredPropertyObjectCreationHandling ?? options.PreferredObjectCreationHandling)
+            is JsonObjectCreationHandling.Replace
         && !options.IgnoreReadOnlyProperties
         && !options.IgnoreReadOnlyFields
         && ClassFields.ClassesOf(contract.Type).All(IsTransparent)
@@ -89,8 +90,7 @@ internal sealed class PlainTypes(JsonSerializerOptions options)
         && ClassFields.WithData(contract.Type).Any(field => field.Name == ClassFields.FieldOf(info)?.Name);
 
     private bool IsPlainField(FieldInfo field, JsonTypeInfo contract) =>
-        contract.MemberOf(field)
-            is { AttributeProvider: MemberInfo info, IsExtensionData: false, ObjectCreationHandling: null } member
+        contract.MemberOf(field) is { AttributeProvider: MemberInfo info, IsExtensionData: false, ObjectCreationHandling: null } member
         && member.IsRead()
         && member.CustomConverter?.IsBuiltIn() is not false
         && ClassFields.IsAutomatic(info)

@@ -47,9 +47,7 @@ internal sealed partial class ValueDifference
 
     /// <summary>An unset <c>ImmutableArray</c> throws when it is enumerated.</summary>
     private static List<object?> ItemsOf(IEnumerable items) =>
-        items is ValueType && items.Equals(RuntimeHelpers.GetUninitializedObject(items.GetType()))
-            ? []
-            : [.. items.Cast<object?>()];
+        items is ValueType && items.Equals(RuntimeHelpers.GetUninitializedObject(items.GetType())) ? [] : [.. items.Cast<object?>()];
 
     private static bool IsUnordered(IEnumerable items) =>
         items.GetType().Name is "ConcurrentBag`1" || Array.Exists(items.GetType().GetInterfaces(), each => Unordered.Contains(each.Name));

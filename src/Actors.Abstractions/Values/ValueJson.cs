@@ -27,7 +27,8 @@ internal sealed class ValueJson<T>
     public JsonForm Widest => _fieldsFirst[0];
 
     /// <param name="options">Null for camelCase.</param>
-    public static ValueJson<T> Of(JsonSerializerOptions? options) => Known.GetValue(options ?? ReflectedJson.Web, static given => new(given));
+    public static ValueJson<T> Of(JsonSerializerOptions? options) =>
+        Known.GetValue(options ?? ReflectedJson.Web, static given => new(given));
 
     /// <summary>Writes a value with its public fields.</summary>
     /// <exception cref="ArgumentException">The value would not read back equal, or has text with an unpaired surrogate.</exception>

@@ -158,7 +158,9 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
     /// <summary>Applies a command under the caller's id, or under a new one.</summary>
     internal async Task<TResult> AdmitAsync(TCommand command, EntryId? id, CancellationToken cancellationToken)
     {
-        var (payload, form) = IsOwn ? (JsonSerializer.SerializeToUtf8Bytes(command, _options.Json), _json.Given) : _json.WriteNarrow(command);
+        var (payload, form) = IsOwn
+            ? (JsonSerializer.SerializeToUtf8Bytes(command, _options.Json), _json.Given)
+            : _json.WriteNarrow(command);
         if (payload.Length > SlotBatch.BytesMax)
             throw new ArgumentException(
                 $"A command has at most {SlotBatch.BytesMax} bytes of JSON; this one has {payload.Length}.",
@@ -183,7 +185,10 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
     private ArgumentException FieldsRefusal(TCommand command) =>
         new(
             $"State machine '{_name}' was begun by release 0.9 or earlier, which ignores public fields, so the command was not sent. "
-                + new ValueDifference(_json.Given.Options).Find(command, _json.Read(JsonSerializer.SerializeToUtf8Bytes(command, _options.Json))),
+                + new ValueDifference(_json.Given.Options).Find(
+                    command,
+                    _json.Read(JsonSerializer.SerializeToUtf8Bytes(command, _options.Json))
+                ),
             nameof(command)
         );
 

@@ -91,6 +91,9 @@ internal sealed class SnapshotJson<TState, TResult>(MachineHost host)
     {
         foreach (var member in contract.Properties)
             if (member is { Get: not null, AttributeProvider: PropertyInfo info } && !member.IsRead())
-                member.Set = info.SetMethod is not null ? info.SetValue : ClassFields.FieldOf(info) is { } field ? field.SetValue : null;
+                member.Set =
+                    info.SetMethod is not null ? info.SetValue
+                    : ClassFields.FieldOf(info) is { } field ? field.SetValue
+                    : null;
     }
 }

@@ -49,7 +49,12 @@ public sealed class ValueZooTests
         Assert.Equal(isKept, silo.Registers.Decided.Count > 0);
 
         await using var log = silo.Log<T>("log");
-        Assert.Equal(isKept, await KeepsAsync(async () => (await log.ReadAsync(await log.AppendAsync(value, Token), cancellationToken: Token).FirstAsync(Token)).Entries[0]));
+        Assert.Equal(
+            isKept,
+            await KeepsAsync(async () =>
+                (await log.ReadAsync(await log.AppendAsync(value, Token), cancellationToken: Token).FirstAsync(Token)).Entries[0]
+            )
+        );
         Assert.Equal(isKept ? 1 : 0, await log.LengthAsync(Token));
 
         await using var echo = new ReplicatedStateMachine<int, T, T>(silo, "echo", 0, (state, command) => (state, command));

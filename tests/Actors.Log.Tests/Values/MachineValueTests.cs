@@ -82,13 +82,21 @@ public sealed class MachineValueTests
     }
 
     private async Task<bool> HasFailedAsync() =>
-        (await _silo.Machines.FindProblemsAsync(Token)).Any(problem => problem.Detail.Contains("snapshot failed", StringComparison.Ordinal));
+        (await _silo.Machines.FindProblemsAsync(Token)).Any(problem =>
+            problem.Detail.Contains("snapshot failed", StringComparison.Ordinal)
+        );
 
     private ReplicatedStateMachine<Counter, int, long> Counting(bool isChecked = true) =>
         new(_silo, "machine", new(), (state, _) => (state.Next(), state.Count + 1), Often) { OwnRules = isChecked ? null : [] };
 
     private ReplicatedStateMachine<(string, int Sum), (string Name, int Add), (string, int)> Summing(bool isChecked = true) =>
-        new(_silo, "machine", ("first", 0), (state, paid) => ((paid.Name ?? "none", state.Sum + paid.Add), (paid.Name ?? "none", state.Sum + paid.Add)), Often)
+        new(
+            _silo,
+            "machine",
+            ("first", 0),
+            (state, paid) => ((paid.Name ?? "none", state.Sum + paid.Add), (paid.Name ?? "none", state.Sum + paid.Add)),
+            Often
+        )
         {
             OwnRules = isChecked ? null : [],
         };

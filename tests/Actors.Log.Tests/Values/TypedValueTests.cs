@@ -20,7 +20,14 @@ public sealed partial class TypedValueTests
     {
         Assert.Equal((("ada", 120), """{"item1":"ada","item2":120}"""), await StoreAsync(("ada", 120)));
         Assert.Equal((1, 2, 3, 4, 5, 6, 7, 8), (await StoreAsync((1, 2, 3, 4, 5, 6, 7, 8))).Read);
-        var (read, json) = await StoreAsync(new Fields { Name = "ada", Payments = { 5 }, Secret = "key" });
+        var (read, json) = await StoreAsync(
+            new Fields
+            {
+                Name = "ada",
+                Payments = { 5 },
+                Secret = "key",
+            }
+        );
         Assert.Equal("""{"payments":[5],"name":"ada"}""", json);
         Assert.Equal(("ada", 5), (read.Name, Assert.Single(read.Payments)));
         Assert.Equal((("ada", 1), """{"Item1":"ada","Item2":1}"""), await StoreAsync(("ada", 1), new JsonSerializerOptions()));
@@ -56,11 +63,17 @@ public sealed partial class TypedValueTests
         await KeptAsync(new Box<Uri>(new("https://example.com/a#b")));
         await KeptAsync(new Box<Memory<int>>(new[] { 1, 2 }));
         await KeptAsync(new { Name = "ada", Lines = new[] { new Line("tea", 1) } });
-        var harmless = new Harmless("ada") { Tags = { "a", "b" }, Visits = 3, At = DateTimeOffset.UnixEpoch.AddTicks(5) };
+        var harmless = new Harmless("ada")
+        {
+            Tags = { "a", "b" },
+            Visits = 3,
+            At = DateTimeOffset.UnixEpoch.AddTicks(5),
+        };
         harmless.Changed += () => { };
         Assert.Equal("ADA", (await StoreAsync(harmless)).Read.Upper);
 
-        async Task KeptAsync<T>(T value) => Assert.Equal(JsonSerializer.Serialize(value, JsonSerializerOptions.Web), (await StoreAsync(value)).Json);
+        async Task KeptAsync<T>(T value) =>
+            Assert.Equal(JsonSerializer.Serialize(value, JsonSerializerOptions.Web), (await StoreAsync(value)).Json);
     }
 
     [Fact]
@@ -119,7 +132,14 @@ public sealed partial class TypedValueTests
     {
         await using var log = _registers.Log<T>("log");
         await using var machine = new ReplicatedStateMachine<int, T, int>(_registers, "machine", 0, (count, _) => (count, 0));
-        foreach (var call in new Func<Task>[] { () => StoreAsync(value), () => log.AppendAsync(value, Token), () => machine.ExecuteAsync(value, Token) })
+        foreach (
+            var call in new Func<Task>[]
+            {
+                () => StoreAsync(value),
+                () => log.AppendAsync(value, Token),
+                () => machine.ExecuteAsync(value, Token),
+            }
+        )
             Assert.Contains(part, (await Assert.ThrowsAsync<ArgumentException>(call)).Message, StringComparison.Ordinal);
         Assert.Empty(_registers.Decided);
     }
