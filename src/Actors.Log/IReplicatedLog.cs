@@ -12,7 +12,8 @@ namespace Actors.Log;
 /// Keep the object: entries that are appended through it at the same time travel together.
 /// </summary>
 /// <remarks>
-/// Entries whose appends overlap in time may come in either order. All calls throw <see cref="NoQuorumException"/> and
+/// Entries whose appends overlap in time may come in either order. An append that has failed or was cancelled takes effect before the
+/// later appends of its process, or never. All calls throw <see cref="NoQuorumException"/> and
 /// <see cref="UnknownOutcomeException"/> as <see cref="IWriteOnce{T}"/> does.
 /// </remarks>
 public interface IReplicatedLog<T> : IAsyncDisposable

@@ -124,7 +124,9 @@ internal sealed partial class LogDriver
             try
             {
                 var open = _appends.Count;
-                foreach (var entry in _replica.Skip(end, appended))
+                var applied = _replica.Skip(end, appended);
+                _failed.OnApplied(_slots.Name, end, applied);
+                foreach (var entry in applied)
                     _appends.Complete(entry);
                 Advance(open);
                 _endAt = _time.GetTimestamp();
@@ -138,15 +140,21 @@ internal sealed partial class LogDriver
     }
 
     /// <summary>The node to forward entries to; null if the driver proposes them.</summary>
-    private LogPeer.Candidate? ChooseNode() => _peer.HasOthers && Volatile.Read(ref _overdue) == 0 ? _peer.Choose() : null;
+    private LogPeer.Candidate? ChooseNode() => _peer.HasOthers && Volatile.Read(ref _overdue) == 0 && !_failed.IsFull ? _peer.Choose() : null;
 
-    private SlotBatch? TakeForward()
+    /// <param name="filler">What to propose if no entries are due: see <see cref="LogReplica.TakeFiller"/>.</param>
+    private SlotBatch? TakeForward(out SlotProposal? filler)
     {
+        filler = null;
         lock (_lock)
         {
-            if (Broken is not null || Gathers() || _replica.TakeForward() is not { } batch)
+            if (Broken is not null || Gathers())
                 return null;
-            _forwarded.Add(batch);
+            var batch = _replica.TakeForward();
+            if (batch is null)
+                filler = _replica.TakeFiller();
+            else
+                _forwarded.Add(batch);
             return batch;
         }
     }

@@ -26,6 +26,10 @@ internal sealed partial class LogDriver : IAsyncDisposable
     private readonly LogRole _role;
     private readonly LatestSlots? _latest;
     private readonly LogPeer _peer;
+
+    /// <summary>An appender has its own, because its entries are not calls of this process.</summary>
+    private readonly FailedAppends _failed;
+    private FailedEntries? _followed;
     private readonly CancellationTokenSource _stopping = new();
     private TaskCompletionSource? _moved;
     private Task _following = Task.CompletedTask;
@@ -57,7 +61,7 @@ internal sealed partial class LogDriver : IAsyncDisposable
     {
         (_slots, _replica, _options, _time, _apply) = (slots, replica, options, time, apply);
         (_next, _isStarted) = (replica.Next, role != LogRole.Replica);
-        _proposed = new OwnProposals(slots.Name);
+        (_proposed, _failed) = (new OwnProposals(slots.Name), role == LogRole.Appender ? new() : slots.Failed);
         _backoff = new AppendBackoff(time, _stopping.Token);
         _gathering = new AppendGathering(Pump);
         (_role, _peer, _latest) = (role, new LogPeer(slots, role, time), role == LogRole.Appender ? new() : null);
@@ -145,7 +149,7 @@ internal sealed partial class LogDriver : IAsyncDisposable
     }
 
     /// <summary>Completes when the turn of the entry has come. If a caller stops waiting, its entry is withdrawn, unless another
-    /// caller waits for it.</summary>
+    /// caller waits for it. It then takes effect before the later entries of this process, or never.</summary>
     /// <exception cref="LogFullException">Too many entries wait.</exception>
     public Task<AppliedEntry> AppendAsync(EntryId id, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken)
     {
@@ -228,6 +232,8 @@ internal sealed partial class LogDriver : IAsyncDisposable
                 throw Unknown(entry.Id, Broken);
             if (_replica.WaitingSize >= WaitingSizeMax)
                 throw new LogFullException(_slots.Name, _replica.WaitingSize);
+            if (_failed.Find(_slots.Name) is { } failed && !ReferenceEquals(failed, _followed))
+                _replica.Follow(_followed = failed);
             var turn = _appends.Add(entry.Id.Value);
             _replica.Append(entry);
             return turn;
@@ -306,6 +312,7 @@ internal sealed partial class LogDriver : IAsyncDisposable
         {
             _apply?.Invoke(applied);
             _next = _replica.Next;
+            _failed.OnApplied(_slots.Name, _next, applied.Entries);
             foreach (var entry in applied.Entries)
                 _appends.Complete(entry);
         }
@@ -322,6 +329,8 @@ internal sealed partial class LogDriver : IAsyncDisposable
         if (exception is null || Broken is not null)
             return;
         Broken = exception;
+        foreach (var id in _appends.Ids)
+            Withdraw(id);
         _appends.FailAll(
             new UnknownOutcomeException(
                 $"Log '{_slots.Name}': whether the entry was appended is unknown: {exception.Message}",
@@ -345,7 +354,14 @@ internal sealed partial class LogDriver : IAsyncDisposable
     {
         lock (_lock)
             if (_appends.Leave(id.Value, turn))
-                _replica.Withdraw(id.Value);
+                Withdraw(id.Value);
+    }
+
+    /// <summary>Comes before the caller learns of the failure, because its next call may go through another driver.</summary>
+    private void Withdraw(Guid id)
+    {
+        if (_replica.Withdraw(id) is { } failed)
+            _failed.Add(_slots.Name, failed);
     }
 
     private void Pump()
@@ -364,9 +380,11 @@ internal sealed partial class LogDriver : IAsyncDisposable
     /// <summary>Forwards or proposes the next batch; null if none is due.</summary>
     private Task? SendNext()
     {
-        if (ChooseNode() is { } node)
-            return TakeForward() is { } batch ? ForwardAsync(node, batch) : null;
-        return TakeProposal() is { } proposal ? ProposeAsync(proposal) : null;
+        if (ChooseNode() is not { } node)
+            return TakeProposal() is { } proposal ? ProposeAsync(proposal) : null;
+        if (TakeForward(out var filler) is { } batch)
+            return ForwardAsync(node, batch);
+        return filler is null ? null : ProposeAsync(filler);
     }
 
     /// <summary>After a failure, a slot may count as under way and never be decided here, so all later slots would wait without
@@ -425,7 +443,7 @@ internal sealed partial class LogDriver : IAsyncDisposable
         lock (_lock)
         {
             foreach (var entry in proposal.Batch.Entries)
-                _replica.Withdraw(entry.Id.Value);
+                Withdraw(entry.Id.Value);
             _appends.Fail(
                 proposal.Batch,
                 new NoQuorumException(

@@ -23,6 +23,9 @@ internal sealed class LogSlots(IRegisters registers, string log, LifeGeneration?
     /// <inheritdoc cref="ILogRegisters.Peers"/>
     public ILogPeers? Peers => _registers.Peers;
 
+    /// <summary>Those of the process that has these registers.</summary>
+    public FailedAppends Failed => FailedAppends.Of(_registers);
+
     /// <inheritdoc cref="ILogRegisters.Gate"/>
     public AdmissionGate? Gate => _registers.Gate;
 

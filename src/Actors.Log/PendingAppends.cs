@@ -10,6 +10,9 @@ internal sealed class PendingAppends
     /// <summary>How many entries have callers.</summary>
     public int Count => _waiting.Count;
 
+    /// <summary>The entries that have callers.</summary>
+    public IEnumerable<Guid> Ids => _waiting.Keys;
+
     /// <summary>Waits for an entry, together with other callers of the same entry.</summary>
     public Task<AppliedEntry> Add(Guid id)
     {

@@ -47,6 +47,8 @@ public sealed class LogWorldTests
     [InlineData("confirm-silence")]
     [InlineData("confirm-expired")]
     [InlineData("overtake-withdrawn")]
+    [InlineData("forget-forwarded")]
+    [InlineData("forget-floor")]
     public void A_mistake_is_caught(string name) =>
         Assert.NotNull(LogSabotage.All.Single(sabotage => sabotage.Name == name).Catch(worldsMax: 2000));
 }

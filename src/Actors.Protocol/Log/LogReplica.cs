@@ -5,7 +5,8 @@ namespace Actors.Protocol.Log;
 /// next. Several slots may be under way at once, but a slot's turn comes only when all before it are decided. Calls drive the class, one at
 /// a time: it has no clock, task or register, so the simulation runs this very class.
 /// </summary>
-/// <remarks>No writer proposes for a slot that is <see cref="Reach"/> or more beyond the first one that it does not know to be decided. So
+/// <remarks>A withdrawn entry takes effect before the entries that are queued later, or never: see <see cref="Withdraw"/>.
+/// No writer proposes for a slot that is <see cref="Reach"/> or more beyond the first one that it does not know to be decided. So
 /// if a slot is decided, all slots are that lie <see cref="Reach"/> or more below it, and gaps exist only near the end.</remarks>
 /// <param name="next">The slot to begin with. All slots below are decided, and their effect is known.</param>
 /// <param name="window">Recognises entries of the slots below <paramref name="next"/>.</param>
@@ -15,17 +16,20 @@ internal sealed class LogReplica(long next, EntryWindow window, int batchMax = S
     /// <summary>How many slots may be under way at once: 4.</summary>
     public const int Reach = 4;
 
-    private readonly LinkedList<LogEntry> _waiting = [];
+    private readonly LinkedList<Wanted> _waiting = [];
     private readonly Dictionary<long, SlotBatch> _underWay = [];
     private readonly SortedDictionary<long, SlotBatch> _ahead = [];
 
-    // The entries that wait, with their places in the queue, and those under way, with null. No entry is proposed twice at a time.
-    private readonly Dictionary<Guid, LinkedListNode<LogEntry>?> _wanted = [];
-
-    // The entries under way that get no other slot.
-    private readonly HashSet<Guid> _withdrawn = [];
+    // The entries that wait, whose nodes are in the queue, and those under way. No entry is proposed twice at a time.
+    private readonly Dictionary<Guid, LinkedListNode<Wanted>> _wanted = [];
 
     private int _forwarded;
+
+    // How many entries are owed: see Wanted.IsOwed.
+    private int _owed;
+
+    // See FailedEntries.Floor.
+    private long _floor;
 
     // All slots below it are decided, and those that the replica has not proposed for get no turn.
     private long _skipped;
@@ -54,6 +58,9 @@ internal sealed class LogReplica(long next, EntryWindow window, int batchMax = S
     /// <summary>The size that the waiting entries take in slots, in bytes.</summary>
     public long WaitingSize { get; private set; }
 
+    // All slots below it are decided.
+    private long Known => Math.Max(Next, _skipped);
+
     /// <summary>Whether a batch has an entry that this replica does not wait for.</summary>
     public bool IsOfOthers(SlotBatch batch) => batch.Entries.Any(entry => !_wanted.ContainsKey(entry.Id.Value));
 
@@ -61,23 +68,50 @@ internal sealed class LogReplica(long next, EntryWindow window, int batchMax = S
     /// slots between them.</summary>
     public void Append(LogEntry entry)
     {
-        _withdrawn.Remove(entry.Id.Value);
-        if (!_wanted.TryAdd(entry.Id.Value, null))
-            return;
-        _wanted[entry.Id.Value] = _waiting.AddLast(entry);
-        WaitingSize += SlotBatch.SizeOf(entry);
+        if (!_wanted.TryGetValue(entry.Id.Value, out var node))
+            Add(new Wanted(entry));
+        else if (!node.Value.IsOwed)
+            node.ValueRef.IsWithdrawn = false;
     }
 
-    /// <summary>Withdraws an entry. One that is under way may still win its slot, but gets no other: there it would undo the calls that
-    /// were confirmed after its own had failed.</summary>
-    public void Withdraw(Guid id)
+    /// <summary>
+    /// Withdraws an entry whose call has failed. One that is under way may still win its slot, but gets no other: there it would undo the
+    /// calls that were confirmed since. One that was forwarded cannot be taken from the other writer. So it is sent until it is decided,
+    /// and any later copy counts for nothing. In both cases, the entries that were not sent yet wait until they cannot overtake it.
+    /// </summary>
+    /// <returns>What other replicas of this process must <see cref="Follow"/>; null if nothing.</returns>
+    public FailedEntries? Withdraw(Guid id)
     {
-        if (!_wanted.TryGetValue(id, out var node))
-            return;
-        if (node is null)
-            _withdrawn.Add(id);
-        else
+        var node = _wanted.GetValueOrDefault(id);
+        // The entry may be decided already, above a gap.
+        _floor = Math.Max(_floor, _ahead.Keys.LastOrDefault());
+        if (node is { Value: { WasForwarded: true, IsWithdrawn: false } })
+        {
+            (node.ValueRef.IsWithdrawn, _owed) = (true, _owed + 1);
+            return new(_floor, [node.Value.Entry]);
+        }
+        if (node is { Value.WasForwarded: false, List: not null })
             Drop(id);
+        else if (node is { Value.WasForwarded: false })
+            (node.ValueRef.IsWithdrawn, _floor) = (true, _underWay.Keys.Append(_floor).Max());
+        return _floor > Known ? new(_floor, []) : null;
+    }
+
+    /// <summary>Lets the entries that were not sent yet wait for the failed calls of other replicas of this process.</summary>
+    public void Follow(FailedEntries failed)
+    {
+        _floor = Math.Max(_floor, failed.Floor);
+        foreach (var entry in failed.Forwarded.Reverse())
+        {
+            var node = _wanted.GetValueOrDefault(entry.Id.Value) ?? Add(new Wanted(entry));
+            if (node.Value.IsOwed)
+                continue;
+            (node.Value, _owed) = (node.Value with { WasSent = true, WasForwarded = true, IsWithdrawn = true }, _owed + 1);
+            if (node.List is null)
+                continue;
+            _waiting.Remove(node);
+            _waiting.AddFirst(node);
+        }
     }
 
     /// <summary>
@@ -87,22 +121,25 @@ internal sealed class LogReplica(long next, EntryWindow window, int batchMax = S
     /// </summary>
     public SlotProposal? TakeProposal()
     {
-        if (_waiting.Count == 0 || (_underWay.Count + _forwarded > 0 && !FillsASlot))
-            return null;
-        for (var slot = Math.Max(Next, _skipped); slot < Next + Reach; slot++)
-            if (!_underWay.ContainsKey(slot) && !_ahead.ContainsKey(slot))
-                return Propose(slot, TakeBatch());
-        return null;
+        if (!IsDue())
+            return TakeFiller();
+        return FreeSlot() is { } slot ? Propose(slot, TakeBatch(isForwarded: false)) : null;
     }
+
+    /// <summary>An empty batch for a slot that must be decided before the waiting entries can be sent; null if there is none.</summary>
+    public SlotProposal? TakeFiller() =>
+        _forwarded == 0 && _waiting.First is { Value.WasSent: false } && FreeSlot() is { } slot && slot < _floor
+            ? Propose(slot, SlotBatch.Empty)
+            : null;
 
     /// <summary>Waiting entries for another writer to propose, as many as a slot takes. Null if none wait, or if those that wait do not
     /// fill a slot while others are on their way. Call <see cref="OnForwarded"/> when the other writer is done or has failed.</summary>
     public SlotBatch? TakeForward()
     {
-        if (_waiting.Count == 0 || _forwarded == Reach || (_underWay.Count + _forwarded > 0 && !FillsASlot))
+        if (_forwarded == Reach || !IsDue())
             return null;
         _forwarded++;
-        return TakeBatch();
+        return TakeBatch(isForwarded: true);
     }
 
     /// <summary>Another writer is done with these entries, or has failed. Those that are not decided go back to the front of the
@@ -142,8 +179,12 @@ internal sealed class LogReplica(long next, EntryWindow window, int batchMax = S
         // An applied slot holds nothing up, and completes no entry that was queued since.
         if (slot < Next)
             return;
+        var owed = _owed;
         foreach (var entry in winner.Entries)
             Drop(entry.Id.Value);
+        // A later entry could still win a gap below the slot.
+        if (_owed < owed)
+            _floor = Math.Max(_floor, slot);
         if (_underWay.Remove(slot, out var own))
             PutBack(own);
         _ahead.TryAdd(slot, winner);
@@ -167,40 +208,81 @@ internal sealed class LogReplica(long next, EntryWindow window, int batchMax = S
         return new SlotProposal(slot, batch);
     }
 
-    private SlotBatch TakeBatch()
+    private long? FreeSlot()
+    {
+        for (var slot = Known; slot < Next + Reach; slot++)
+            if (!_underWay.ContainsKey(slot) && !_ahead.ContainsKey(slot))
+                return slot;
+        return null;
+    }
+
+    private bool IsDue() => _waiting.First is { } first && MaySend(first.Value) && (_underWay.Count + _forwarded == 0 || FillsASlot);
+
+    /// <summary>An entry that was sent before is not of a later call than the failed ones. Such entries are first in the queue.</summary>
+    private bool MaySend(Wanted wanted) => wanted.WasSent || (_owed == 0 && Known >= _floor);
+
+    private SlotBatch TakeBatch(bool isForwarded)
     {
         var (entries, size) = (new List<LogEntry>(Math.Min(batchMax, _waiting.Count)), 0);
-        while (_waiting.First is { } first && entries.Count < batchMax && (size += SlotBatch.SizeOf(first.Value)) <= SlotBatch.SizeMax)
+        while (_waiting.First is { } first && entries.Count < batchMax && MaySend(first.Value))
         {
-            entries.Add(first.Value);
-            _wanted[first.Value.Id.Value] = null;
+            ref var wanted = ref first.ValueRef;
+            if ((size += SlotBatch.SizeOf(wanted.Entry)) > SlotBatch.SizeMax)
+                break;
+            entries.Add(wanted.Entry);
+            (wanted.WasSent, wanted.WasForwarded) = (true, wanted.WasForwarded || isForwarded);
             _waiting.RemoveFirst();
-            WaitingSize -= SlotBatch.SizeOf(first.Value);
+            WaitingSize -= SlotBatch.SizeOf(wanted.Entry);
         }
         return new SlotBatch(entries);
     }
 
-    /// <summary>Puts back the entries that are not decided, withdrawn or waiting again.</summary>
+    /// <summary>Puts back the entries that are still under way. Of the withdrawn ones, only those that are owed.</summary>
     private void PutBack(SlotBatch own)
     {
         foreach (var entry in own.Entries.Reverse())
         {
-            if (_withdrawn.Contains(entry.Id.Value))
-                Drop(entry.Id.Value);
-            if (!_wanted.TryGetValue(entry.Id.Value, out var node) || node is not null)
+            if (_wanted.GetValueOrDefault(entry.Id.Value) is not { List: null } node)
                 continue;
-            _wanted[entry.Id.Value] = _waiting.AddFirst(entry);
-            WaitingSize += SlotBatch.SizeOf(entry);
+            if (node.Value is { IsWithdrawn: true, IsOwed: false })
+            {
+                Drop(entry.Id.Value);
+                continue;
+            }
+            _waiting.AddFirst(node);
+            WaitingSize += SlotBatch.SizeOf(node.Value.Entry);
         }
+    }
+
+    private LinkedListNode<Wanted> Add(Wanted wanted)
+    {
+        WaitingSize += SlotBatch.SizeOf(wanted.Entry);
+        return _wanted[wanted.Entry.Id.Value] = _waiting.AddLast(wanted);
     }
 
     private void Drop(Guid id)
     {
-        _withdrawn.Remove(id);
-        if (!_wanted.Remove(id, out var node) || node is null)
+        if (!_wanted.Remove(id, out var node))
+            return;
+        if (node.Value.IsOwed)
+            _owed--;
+        if (node.List is null)
             return;
         _waiting.Remove(node);
-        WaitingSize -= SlotBatch.SizeOf(node.Value);
+        WaitingSize -= SlotBatch.SizeOf(node.Value.Entry);
+    }
+
+    private record struct Wanted(LogEntry Entry)
+    {
+        /// <summary>Whether it was ever proposed or forwarded.</summary>
+        public bool WasSent { get; set; }
+
+        public bool WasForwarded { get; set; }
+
+        public bool IsWithdrawn { get; set; }
+
+        /// <summary>Whether its call has failed while another writer may append it.</summary>
+        public readonly bool IsOwed => WasForwarded && IsWithdrawn;
     }
 }
 

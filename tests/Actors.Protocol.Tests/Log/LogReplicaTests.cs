@@ -209,6 +209,26 @@ public sealed class LogReplicaTests
     }
 
     [Fact]
+    public void What_is_withdrawn_after_it_was_forwarded_is_decided_before_later_entries_are_sent()
+    {
+        _replica.Append(Entry("a"));
+        var left = _replica.TakeForward()!;
+        Withdraw(Id("a"));
+        _replica.Append(Entry("b"));
+        _replica.OnForwarded(left);
+        Assert.Equal(["a"], Names(_replica.TakeProposal()!.Batch));
+        // The other writer has put it above a gap.
+        _replica.OnDecided(2, left);
+        _replica.OnDecided(0, Batch("other"));
+        _replica.Applied();
+        Assert.Null(_replica.TakeForward());
+        Assert.Equal(new SlotProposal(1, SlotBatch.Empty), _replica.TakeProposal());
+        _replica.OnDecided(1, SlotBatch.Empty);
+        _replica.Applied();
+        Assert.Equal(["b"], Names(_replica.TakeForward()!));
+    }
+
+    [Fact]
     public void It_is_proposing_from_an_append_until_that_is_decided()
     {
         Assert.False(_replica.IsProposing);

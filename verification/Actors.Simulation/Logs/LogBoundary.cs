@@ -25,8 +25,11 @@ internal class LogBoundary
     /// <summary>Whether a producer confirms the entries that an appender has not answered.</summary>
     public virtual bool TakesSilenceForAppended => false;
 
-    /// <summary>Whether later entries wait for the answer about a forwarded entry that was withdrawn.</summary>
-    public virtual bool WaitsForWithdrawn => true;
+    /// <summary>A replica has withdrawn an entry.</summary>
+    public virtual void OnWithdrawn(LogReplica replica, EntryId id) { }
+
+    /// <summary>What a process remembers of a failed call, for its next replica.</summary>
+    public virtual FailedEntries? Remember(FailedEntries failed) => failed;
 
     /// <summary>The slot to which a writer skips.</summary>
     public virtual long EndOf(LogRegisters registers) => registers.FirstOpen;

@@ -5,8 +5,7 @@ namespace Actors.Simulation.Logs;
 /// <summary>
 /// The guarantees of a log. Every node applies the same slots with the same entries, in order and without a gap. No entry is applied twice.
 /// If a caller was told that its entry is in the log, the entry is there at the end, also for a node that begins anew. All nodes find the
-/// same places for snapshots. A withdrawn entry takes effect after the next one of its process only if several slots were under way, or if
-/// an appender has not answered it in time.
+/// same places for snapshots. A failed call takes effect before the later calls of its process, or never.
 /// </summary>
 internal sealed class LogChecker(Action<string, string> report)
 {
@@ -15,8 +14,10 @@ internal sealed class LogChecker(Action<string, string> report)
     private readonly Dictionary<long, int[]> _states = [];
     private readonly Dictionary<long, bool> _snapshotPlaces = [];
     private readonly HashSet<int> _told = [];
-    private readonly Dictionary<int, int> _unanswered = [];
-    private readonly List<(int Withdrawn, int Later)> _followed = [];
+    private readonly List<(string Process, int Append)> _failed = [];
+
+    // For each append, its process and the number of calls that had failed before it. Null if several processes have made it.
+    private readonly Dictionary<int, (string Process, int Failed)?> _calls = [];
 
     /// <summary>A node applies a slot.</summary>
     /// <param name="node">The node.</param>
@@ -69,15 +70,15 @@ internal sealed class LogChecker(Action<string, string> report)
             report("Told", $"append {append} was told that it is in slot {slot} or before, while slot {firstOpen} is undecided");
     }
 
-    /// <summary>Entries are forwarded (1), or answered in time (-1).</summary>
-    public void OnForwarded(SlotBatch batch, int open)
+    /// <summary>A caller makes an append, or repeats it.</summary>
+    public void OnCalled(string process, int append)
     {
-        foreach (var append in batch.Entries.Select(LogWriter.AppendOf))
-            _unanswered[append] = _unanswered.GetValueOrDefault(append) + open;
+        if (!_calls.TryAdd(append, (process, _failed.Count)) && _calls[append]?.Process != process)
+            _calls[append] = null;
     }
 
-    /// <summary>A process that has one slot under way at a time has confirmed the append that followed a withdrawn one.</summary>
-    public void OnFollowed(int withdrawn, int later) => _followed.Add((withdrawn, later));
+    /// <summary>A caller gives up an append, and never repeats it.</summary>
+    public void OnFailed(string process, int append) => _failed.Add((process, append));
 
     /// <summary>The world has ended, and this is the state of a node that has caught up.</summary>
     public void OnEnd(string node, IReadOnlyList<int> state)
@@ -85,9 +86,11 @@ internal sealed class LogChecker(Action<string, string> report)
         foreach (var lost in _told.Except(state).Take(1))
             report("Lost", $"append {lost} was told to be in the log, and {node} does not have it");
         var order = state.ToList();
-        foreach (var (withdrawn, later) in _followed)
-            if (_unanswered.GetValueOrDefault(withdrawn) == 0 && order.IndexOf(withdrawn) > order.IndexOf(later))
-                report("Late", $"append {withdrawn} was withdrawn, and took effect after append {later} of the same process");
+        foreach (var (place, later) in order.Index())
+            if (_calls[later] is var (process, before))
+                foreach (var (_, failed) in _failed.Take(before).Where(each => each.Process == process))
+                    if (order.IndexOf(failed, place) >= 0)
+                        report("Late", $"append {failed} has failed, and took effect after the later append {later} of {process}");
     }
 
     private static string Text(int[] entries) => string.Join(", ", entries);

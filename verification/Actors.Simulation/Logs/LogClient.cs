@@ -33,16 +33,16 @@ internal sealed class LogClient
     {
         var writer = _random.Pick(_world.Writers);
         if (writer.Up)
-            Try(writer, tried, withdrawn: null);
+            Try(writer, tried);
         else
             _world.Events.After(Patience * _random.NextDouble(), () => Try(tried));
     }
 
-    /// <param name="withdrawn">The append that the caller has just given up in the same process.</param>
-    private void Try(LogWriter writer, EntryId? tried, int? withdrawn)
+    private void Try(LogWriter writer, EntryId? tried)
     {
         var id = tried is { } before ? _world.Boundary.OnRepeat(before, writer.Next) : new EntryId(_random.NextGuid(), writer.Next);
         var (append, over, here) = ((_number * 1000) + _done, false, writer.Here());
+        _world.Checker.OnCalled(writer.Process, append);
         writer.Append(id, append, applied =>
         {
             // The answer may be lost, too. Then the same append comes again, although it is in the log already.
@@ -50,12 +50,12 @@ internal sealed class LogClient
                 return;
             over = true;
             if (applied.Admission != Admission.Expired)
-                OnTold(writer, append, applied, withdrawn);
+                OnTold(writer, append, applied);
             _done++;
             Rest();
         });
         if (tried is null && _random.Chance(_world.Plan.GiveUpShare))
-            _world.Events.After(_random.Spread(TimeSpan.FromMilliseconds(0.1), TimeSpan.FromMilliseconds(5)), GiveUp);
+            _world.Events.After(_random.Spread(TimeSpan.FromMilliseconds(0.1), Patience), GiveUp);
         _world.Events.After(Patience * (0.5 + _random.NextDouble()), () =>
         {
             if (over)
@@ -70,19 +70,21 @@ internal sealed class LogClient
                 return;
             (over, _done) = (true, _done + 1);
             _world.Count("withdrawn");
+            _world.Checker.OnFailed(writer.Process, append);
             writer.Withdraw(id);
+            // The next call goes through another object, or the driver has ended.
+            if (_random.Chance(_world.Healed ? 0 : 0.2))
+                writer.Restart();
             if (!IsDone)
-                Try(writer, null, append);
+                Try(writer, null);
         }
     }
 
-    private void OnTold(LogWriter writer, int append, AppliedEntry applied, int? withdrawn)
+    private void OnTold(LogWriter writer, int append, AppliedEntry applied)
     {
         if (writer is LogNode)
             _world.Checker.OnTold(append, applied);
         else
             _world.Checker.OnToldByProducer(append, applied.FirstSlot, _world.Registers.FirstOpen);
-        if (withdrawn is not null && _world.Plan.BatchMax == SlotBatch.CountMax)
-            _world.Checker.OnFollowed(withdrawn.Value, append);
     }
 }

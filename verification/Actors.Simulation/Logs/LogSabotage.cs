@@ -18,6 +18,8 @@ internal sealed record LogSabotage(string Name, string Mistake, Func<LogBoundary
         new("confirm-silence", "confirm entries that an appender has not answered", () => new ConfirmSilence()),
         new("confirm-expired", "confirm a forwarded entry that has landed after its window", () => new ConfirmExpired()),
         new("overtake-withdrawn", "propose later entries while an appender has a withdrawn one", () => new OvertakeWithdrawn()),
+        new("forget-forwarded", "begin a new replica without the failed entries that an appender has", () => new ForgetForwarded()),
+        new("forget-floor", "begin a new replica below the slot that a failed entry may win", () => new ForgetFloor()),
     ];
 
     /// <summary>The first world in which the mistake is caught; null if it is not. Its seed is the number of worlds needed.</summary>
@@ -61,7 +63,20 @@ internal sealed record LogSabotage(string Name, string Mistake, Func<LogBoundary
 
     private sealed class OvertakeWithdrawn : LogBoundary
     {
-        public override bool WaitsForWithdrawn => false;
+        // Skipping no slot only takes the entry from the replica.
+        public override void OnWithdrawn(LogReplica replica, EntryId id) => replica.Skip(0, new([new LogEntry(id, default)]));
+
+        public override FailedEntries? Remember(FailedEntries failed) => failed with { Forwarded = [] };
+    }
+
+    private sealed class ForgetForwarded : LogBoundary
+    {
+        public override FailedEntries? Remember(FailedEntries failed) => failed with { Forwarded = [] };
+    }
+
+    private sealed class ForgetFloor : LogBoundary
+    {
+        public override FailedEntries? Remember(FailedEntries failed) => failed with { Floor = 0 };
     }
 
     private sealed class CountRetryTwice : LogBoundary

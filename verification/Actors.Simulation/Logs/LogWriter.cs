@@ -13,9 +13,13 @@ internal abstract class LogWriter(LogWorld world, string name)
     private static readonly TimeSpan Down = TimeSpan.FromMilliseconds(60);
 
     private readonly List<SlotBatch> _forwarded = [];
+    private FailedEntries? _failed;
     private long _life;
 
     public string Name => name;
+
+    /// <summary>Names it from its start until its crash.</summary>
+    public string Process => $"{name}/{_life}";
     public bool Up { get; private set; }
     public long Next => Replica.Next;
 
@@ -36,6 +40,8 @@ internal abstract class LogWriter(LogWorld world, string name)
         var payload = new byte[sizeof(int)];
         BinaryPrimitives.WriteInt32BigEndian(payload, append);
         Callers[id.Value] = told;
+        if (_failed is not null)
+            Replica.Follow(_failed);
         Replica.Append(new LogEntry(id, payload));
         Pump();
     }
@@ -44,16 +50,16 @@ internal abstract class LogWriter(LogWorld world, string name)
     public void Withdraw(EntryId id)
     {
         Callers.Remove(id.Value);
-        Replica.Withdraw(id.Value);
-        if (!world.Boundary.WaitsForWithdrawn)
-            _forwarded.ToList().ForEach(batch => TakeBack(batch));
+        if (Replica.Withdraw(id.Value) is { } failed && world.Boundary.Remember(failed) is { } kept)
+            _failed = _failed?.With(kept) ?? kept;
+        world.Boundary.OnWithdrawn(Replica, id);
     }
 
     public void Crash()
     {
         if (!Up)
             return;
-        (Up, _life) = (false, _life + 1);
+        (Up, _life, _failed) = (false, _life + 1, null);
         world.Count("crashes");
         world.Trace?.Add(world.Events.Now, -1, $"{Name} crashes");
         world.Events.After(Down * Random.NextDouble(), Start);
@@ -74,7 +80,7 @@ internal abstract class LogWriter(LogWorld world, string name)
     }
 
     /// <summary>Begins with a new replica. Callers that wait here ask again.</summary>
-    protected void Restart()
+    public void Restart()
     {
         Callers.Clear();
         _forwarded.Clear();
@@ -115,6 +121,7 @@ internal abstract class LogWriter(LogWorld world, string name)
 
     protected void Tell(AppliedEntry entry)
     {
+        _failed = _failed?.After(Next, [entry]);
         if (Callers.Remove(entry.Entry.Id.Value, out var told))
             told(entry);
     }
@@ -136,7 +143,6 @@ internal abstract class LogWriter(LogWorld world, string name)
         var appender = Random.Chance(0.8) ? world.Appenders[0] : Random.Pick(world.Appenders);
         _forwarded.Add(batch);
         world.Count("forwarded");
-        world.Checker.OnForwarded(batch, open: 1);
         world.Travel(() => appender.AppendAll(batch, next, slots => world.Travel(() => OnReply(slots))));
         After(Patience * (0.5 + Random.NextDouble()), () =>
         {
@@ -153,8 +159,6 @@ internal abstract class LogWriter(LogWorld world, string name)
             if (world.Ended || !here())
                 return;
             world.Count(isOverdue ? "answered late" : "answered");
-            if (!isOverdue)
-                world.Checker.OnForwarded(batch, open: -1);
             OnAppended(batch, slots);
             TakeBack(batch);
             Pump();
