@@ -154,6 +154,69 @@ public sealed class LogPeerTests : IAsyncDisposable
         Assert.Equal(["a", "b"], await ReadAsync());
     }
 
+    [Theory(Timeout = Hang.AfterMs)]
+    [InlineData("is cancelled", "the same object")]
+    [InlineData("is cancelled", "another object")]
+    [InlineData("finds no quorum", "the same object")]
+    [InlineData("finds no quorum", "another object")]
+    [InlineData("times out", "the same object")]
+    [InlineData("is disposed", "another object")]
+    public async Task A_failed_entry_that_a_paused_node_has_does_not_follow_a_later_one(string first, string nextThrough)
+    {
+        await MeetOtherAsync();
+        await using var second = _guest.Log<string>(Name, time: _time);
+        await second.NewIdAsync(null, Token);
+        var (resume, landed) = Pause(_ranked[0]);
+        using var cancel = new CancellationTokenSource();
+        var failed = _own.AppendAsync("a", cancel.Token);
+        await Eventually.IsAsync(() => Asked.Any());
+        _nodes.Unreached.UnionWith(_ranked);
+        var isCut = new TaskCompletionSource();
+        // The writer's own proposal will lose its slot.
+        _guest.Registers.Fault = (first == "finds no quorum" ? RegisterFaults.NoQuorum : RegisterFaults.DelayUntil(isCut.Task)).OfProposals();
+        await (
+            first switch
+            {
+                "is cancelled" => cancel.CancelAsync(),
+                "is disposed" => _own.DisposeAsync().AsTask(),
+                _ => Task.CompletedTask,
+            }
+        );
+        await Assert.ThrowsAnyAsync<Exception>(() => PassTimeUntilAsync(failed));
+        await PassTimeUntilAsync(_other.AppendAsync("between", Token));
+        _guest.Registers.Fault = null;
+        isCut.SetResult();
+
+        await PassTimeUntilAsync((nextThrough == "another object" ? second : _own).AppendAsync("b", Token));
+        resume.SetResult();
+        await PassTimeUntilAsync(landed);
+
+        Assert.Equal(["between", "a", "b"], await ReadAsync());
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_cancelled_acquisition_does_not_shorten_a_later_lease()
+    {
+        await using var own = new LockService(_guest);
+        var (resume, landed) = await CancelForwardedAsync(token => own.Leases.AcquireAsync("a", "own", LockOptions.LeaseMax / 2, token));
+        await own.Leases.AcquireAsync("a", "own", LockOptions.LeaseMax, Token);
+        resume.SetResult();
+        await PassTimeUntilAsync(landed);
+        Assert.Equal(LockOptions.LeaseMax, (await own.Leases.FindAsync("a", Token))!.Lease);
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_cancelled_attempt_that_a_paused_node_has_leaves_the_lock_free()
+    {
+        await using var own = new LockService(_guest, options: new LockOptions { Lease = LockOptions.LeaseMax });
+        var name = 0;
+        var (resume, landed) = await CancelForwardedAsync(token => own.TryAcquireAsync($"{++name}", cancellationToken: token));
+        await own.Leases.ReleaseAsync("later", 0, Token);
+        resume.SetResult();
+        await PassTimeUntilAsync(landed);
+        await Eventually.IsAsync("the lock is free", async () => await own.Leases.FindAsync($"{name}", Token) is null);
+    }
+
     [Fact(Timeout = Hang.AfterMs)]
     public async Task A_renewal_does_not_wait_for_a_node_that_hangs_and_takes_the_entries_before_it_along()
     {
@@ -210,11 +273,43 @@ public sealed class LogPeerTests : IAsyncDisposable
         _nodes.Calls.Clear();
     }
 
-    private (TaskCompletionSource Resume, Task Landed) Pause(string node)
+    /// <summary>Repeats a call on locks beside another writer until it is forwarded. The node pauses, and the call is cancelled.</summary>
+    private async Task<(TaskCompletionSource Resume, Task Landed)> CancelForwardedAsync(Func<CancellationToken, Task> call)
+    {
+        await using var other = new LockService(_nodes.Registers.Connect());
+        using var cancel = new CancellationTokenSource();
+        var node = LogPeer.Rank("locks", _nodes.Nodes).First();
+        var paused = Pause(node, () =>
+        {
+            _nodes.Unreached.UnionWith(_ranked);
+            cancel.Cancel();
+        });
+        await Eventually.IsAsync("a call is forwarded", async () =>
+        {
+            await other.Leases.ReleaseAsync("other", 0, Token);
+            await call(cancel.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+            return Asked.Any();
+        });
+        return paused;
+    }
+
+    private async Task PassTimeUntilAsync(Task task)
+    {
+        await Eventually.IsAsync(() =>
+        {
+            if (!task.IsCompleted)
+                _time.Advance(TimeSpan.FromMilliseconds(100));
+            return task.IsCompleted;
+        });
+        await task;
+    }
+
+    private (TaskCompletionSource Resume, Task Landed) Pause(string node, Action? called = null)
     {
         var (resume, landed) = (new TaskCompletionSource(), new TaskCompletionSource());
         _nodes.Faults[node] = async append =>
         {
+            called?.Invoke();
             await resume.Task;
             var decided = await append();
             landed.TrySetResult();

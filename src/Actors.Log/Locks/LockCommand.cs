@@ -33,6 +33,9 @@ internal sealed record LockCommand(
     /// <summary>The grants that leave the group without this renewal: their holders no longer rely on them. Null for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<LockToken>? Leave { get; init; }
+
+    /// <summary>Changes nothing, because no grant has token 0. Its result is the grant at its place in the log.</summary>
+    public static LockCommand Look(string name) => new(LockAction.Release, name);
 }
 
 /// <summary>A grant of a lock, whichever of its renewals.</summary>

@@ -32,10 +32,14 @@ public sealed class LockLeases
         _machine = new LockMachine(registers, name, options, time, loggers);
         (_watch, _queues, _turns) = (_machine.Watch, new LockQueues(time), new LockTurns(name, options.Machine.Log.Timeout));
         Keeper = new LockKeeper(_machine, held => RenewAsync(held.Name, held.Token, held.Lease, held.Lease, held.Lost), time);
+        Abandoned = new AbandonedAttempts(_machine);
     }
 
     /// <summary>Renews what <see cref="LockService"/> holds.</summary>
     internal LockKeeper Keeper { get; }
+
+    /// <summary>Releases what the failed calls of <see cref="LockService"/> have got.</summary>
+    internal AbandonedAttempts Abandoned { get; }
 
     /// <inheritdoc cref="Infrastructure.ILogRegisters.Ended"/>
     internal CancellationToken Ended => _machine.Ended;
@@ -66,9 +70,16 @@ public sealed class LockLeases
     {
         if (wait < TimeSpan.Zero || wait > LockOptions.LeaseMax)
             throw new ArgumentOutOfRangeException(nameof(wait), wait, $"A wait must be between zero and {LockOptions.LeaseMax}.");
-        var answer = await WaitAsync(lockName, owner, wait, () => AskAsync(lockName, owner, lease, cancellationToken), cancellationToken)
-            .ConfigureAwait(false);
+        using var place = Join(lockName);
+        Require(owner, nameof(owner));
+        LockOptions.Require(lease);
+        var answer = await WaitAsync(place, owner, mayHold: true, wait, AskOnceAsync, cancellationToken).ConfigureAwait(false);
+        // The answer must name a holder, and an earlier caller is about to take the lock.
+        if (answer.Result is { Outcome: LockOutcome.HeldByAnother, Grant: null })
+            answer = await _turns.RunAsync(AskOnceAsync, isHolder: false, TimeSpan.Zero, cancellationToken).ConfigureAwait(false);
         return answer.Result;
+
+        Task<LockAnswer> AskOnceAsync() => AskAsync(lockName, owner, lease, cancellationToken);
     }
 
     /// <summary>Extends a lease from now on, unless the lock was released or taken. Until the answer comes, the caller may rely only on the
@@ -181,34 +192,49 @@ public sealed class LockLeases
         }
     }
 
-    /// <summary>Asks for a lock, repeatedly while another owner holds it.</summary>
+    /// <inheritdoc cref="LockQueues.Join"/>
+    internal LockQueues.Place Join(string lockName)
+    {
+        Require(lockName, nameof(lockName));
+        return _queues.Join(lockName);
+    }
+
+    /// <summary>Asks for a lock in the caller's turn, repeatedly while another owner holds it.</summary>
+    /// <param name="mayHold">Whether the owner may have the lock from another call. Then it must not wait for those that wait for it.</param>
     /// <param name="wait">How long to keep asking.</param>
     /// <param name="ask">Asks once.</param>
+    /// <returns><see cref="LockOutcome.HeldByAnother"/> has no grant if the lock is free for an earlier caller.</returns>
     internal async Task<LockAnswer> WaitAsync(
-        string lockName,
+        LockQueues.Place place,
         string owner,
+        bool mayHold,
         TimeSpan wait,
         Func<Task<LockAnswer>> ask,
         CancellationToken cancellationToken
     )
     {
-        Require(lockName, nameof(lockName));
-        Require(owner, nameof(owner));
-        var started = _time.GetTimestamp();
-        var answer = await AskInTurnAsync().ConfigureAwait(false);
-        if (IsLast())
-            return answer;
-        using var turn = await _queues.EnterAsync(lockName, Left(), cancellationToken).ConfigureAwait(false);
-        while (true)
+        var (lockName, started) = (place.LockName, _time.GetTimestamp());
+        for (var waits = !place.IsFirst && !mayHold; ; waits = true)
         {
-            await _watch.WaitAsync(lockName, owner, Left(), cancellationToken).ConfigureAwait(false);
-            answer = await AskInTurnAsync().ConfigureAwait(false);
-            if (IsLast())
+            if (waits)
+            {
+                await place.WaitAsync(Left(), cancellationToken).ConfigureAwait(false);
+                await _watch.WaitAsync(lockName, owner, Left(), cancellationToken).ConfigureAwait(false);
+            }
+            var answer = await _turns.RunAsync(place.IsFirst ? ask : LookAsync, isHolder: false, Left(), cancellationToken).ConfigureAwait(false);
+            if (answer.Result.Outcome != LockOutcome.HeldByAnother || Left() == TimeSpan.Zero)
                 return answer;
         }
 
-        Task<LockAnswer> AskInTurnAsync() => _turns.RunAsync(ask, isHolder: false, Left(), cancellationToken);
-        bool IsLast() => answer.Result.Outcome != LockOutcome.HeldByAnother || Left() == TimeSpan.Zero;
+        async Task<LockAnswer> LookAsync()
+        {
+            var grant = (await _machine.ExecuteAsync(LockCommand.Look(lockName), cancellationToken).ConfigureAwait(false)).Grant;
+            var other = grant is not null && _watch.LeftOf(lockName, grant) > TimeSpan.Zero ? grant : null;
+            return grant?.Owner == owner || (other is null && place.IsFirst)
+                ? await ask().ConfigureAwait(false)
+                : new LockAnswer(NotDone(LockOutcome.HeldByAnother, lockName, other), started);
+        }
+
         TimeSpan Left() => wait - _time.GetElapsedTime(started) is { Ticks: > 0 } left ? left : TimeSpan.Zero;
     }
 
@@ -234,24 +260,11 @@ public sealed class LockLeases
         return new LockAnswer(result, started);
     }
 
-    /// <summary>Releases a lock that an owner may have got without learning of it. Otherwise other owners would wait for the
-    /// end of its lease.</summary>
-    internal async Task AbandonAsync(string lockName, string owner)
+    internal async ValueTask DisposeAsync()
     {
-        try
-        {
-            // No grant has token 0, so this changes nothing. But its answer comes after the owner's own requests are decided.
-            var holder = await ReleaseAsync(lockName, 0).ConfigureAwait(false);
-            if (holder.Grant?.Owner == owner)
-                await ReleaseAsync(lockName, holder.Grant.Token).ConfigureAwait(false);
-        }
-        catch (Exception)
-        {
-            // The grant ends with its lease.
-        }
+        await Abandoned.FinishAsync().ConfigureAwait(false);
+        await _machine.DisposeAsync().ConfigureAwait(false);
     }
-
-    internal ValueTask DisposeAsync() => _machine.DisposeAsync();
 
     private Task<LockAnswer> RenewAsync(string lockName, long token, TimeSpan lease, TimeSpan timeout, CancellationToken cancellationToken)
     {

@@ -1,37 +1,22 @@
 namespace Actors.Log.Locks;
 
-/// <summary>The callers of this process that wait for locks, in a queue for each lock. Only the first one watches the lock and asks for it.
-/// So the cost of waiting, and of releasing a lock, does not grow with the number of callers.</summary>
+/// <summary>The callers of this process that want locks, in a queue for each lock. Only the first one watches the lock and asks for it. So
+/// they get it in the order of their calls, and the cost of waiting, and of releasing a lock, does not grow with their number.</summary>
 internal sealed class LockQueues(TimeProvider time)
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<string, LinkedList<TaskCompletionSource>> _queues = [];
 
-    /// <summary>Completes when it is the caller's turn, or after some time.</summary>
     /// <returns>The caller's place. Dispose it when the caller has the lock or stops waiting: then it is the next caller's turn.</returns>
-    public async Task<IDisposable> EnterAsync(string lockName, TimeSpan max, CancellationToken cancellationToken)
-    {
-        var place = Join(lockName);
-        await place.Node.Value.Task.WaitAsync(max, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (!cancellationToken.IsCancellationRequested)
-            return place;
-        place.Dispose();
-        throw new OperationCanceledException(cancellationToken);
-    }
-
-    private Place Join(string lockName)
+    public Place Join(string lockName)
     {
         lock (_lock)
         {
             if (!_queues.TryGetValue(lockName, out var queue))
                 _queues.Add(lockName, queue = []);
-            var place = new Place(
-                this,
-                lockName,
-                queue.AddLast(new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously))
-            );
+            var node = queue.AddLast(new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously));
             queue.First!.Value.TrySetResult();
-            return place;
+            return new Place(this, lockName, node, time);
         }
     }
 
@@ -49,8 +34,21 @@ internal sealed class LockQueues(TimeProvider time)
         }
     }
 
-    private sealed record Place(LockQueues Queues, string LockName, LinkedListNode<TaskCompletionSource> Node) : IDisposable
+    /// <summary>A caller's place in the queue of a lock.</summary>
+    internal sealed class Place(LockQueues queues, string lockName, LinkedListNode<TaskCompletionSource> node, TimeProvider time)
+        : IDisposable
     {
-        public void Dispose() => Queues.Leave(LockName, Node);
+        public string LockName => lockName;
+
+        public bool IsFirst => node.Value.Task.IsCompleted;
+
+        /// <summary>Completes when the caller is the first, or after some time.</summary>
+        public async Task WaitAsync(TimeSpan max, CancellationToken cancellationToken)
+        {
+            await node.Value.Task.WaitAsync(max, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            cancellationToken.ThrowIfCancellationRequested();
+        }
+
+        public void Dispose() => queues.Leave(lockName, node);
     }
 }

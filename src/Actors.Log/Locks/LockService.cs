@@ -63,7 +63,7 @@ public sealed class LockService : IAsyncDisposable
     /// <param name="lockName">The lock: 1 to <see cref="NameMax"/> characters.</param>
     /// <param name="timeout">How long to wait. Default: zero, to ask once.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
-    /// <returns>Null if another holder has the lock.</returns>
+    /// <returns>Null if another holder has the lock, or if an earlier caller of this object is about to take it.</returns>
     /// <exception cref="Machines.QuotaExceededException">The lock is free, but the quota has no room for another one.</exception>
     /// <exception cref="RegisterException">The cluster did not answer in time.</exception>
     public Task<HeldLock?> TryAcquireAsync(string lockName, TimeSpan timeout = default, CancellationToken cancellationToken = default) =>
@@ -77,6 +77,7 @@ public sealed class LockService : IAsyncDisposable
         // An owner that acquires again gets the same grant, so each holder is an owner of its own. While an attempt is open, the owner may
         // have the lock although no object here holds it.
         var (owner, started, isOpen) = ($"{_options.Owner}/{Guid.NewGuid():N}", _time.GetTimestamp(), false);
+        using var place = Leases.Join(lockName);
         try
         {
             while (true)
@@ -84,7 +85,7 @@ public sealed class LockService : IAsyncDisposable
                 // An attempt of unknown outcome may have got the lock. The next attempt has the same owner, and learns of it.
                 var (result, askedAt) = await RegisterRetry
                     .UntilKnownAsync(
-                        token => Leases.WaitAsync(lockName, owner, Left(), AskAsync, token),
+                        token => Leases.WaitAsync(place, owner, mayHold: false, Left(), AskAsync, token),
                         _time,
                         cancellationToken,
                         exception => exception is RegisterException && Left() > TimeSpan.Zero
@@ -99,7 +100,7 @@ public sealed class LockService : IAsyncDisposable
         finally
         {
             if (isOpen)
-                _ = Leases.AbandonAsync(lockName, owner);
+                Leases.Abandoned.Add(lockName, owner);
         }
 
         async Task<LockAnswer> AskAsync()

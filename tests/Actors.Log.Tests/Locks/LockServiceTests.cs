@@ -85,6 +85,39 @@ public sealed class LockServiceTests
     }
 
     [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_lock_that_a_failed_attempt_gets_after_a_long_outage_is_given_back()
+    {
+        var machine = new Machines.StateMachineOptions { Log = new() { Timeout = TimeSpan.FromSeconds(1) } };
+        await using var locks = new LockService(_registers, options: new LockOptions { Lease = LockOptions.LeaseMax, Machine = machine });
+        _registers.Fault = RegisterFaults.NoQuorum.OfProposals();
+        await Assert.ThrowsAsync<NoQuorumException>(() => locks.TryAcquireAsync("lock", cancellationToken: Token));
+        // All that the process has sent before these calls has failed by now.
+        for (var i = 0; i < 2; i++)
+            await Assert.ThrowsAsync<UnknownOutcomeException>(() => locks.Leases.ReleaseAsync("other", 0, Token));
+        _registers.Fault = null;
+        await Eventually.IsAsync(() => _registers.Decided.Count > 0);
+        await Eventually.IsAsync("the lock is free", async () => await locks.Leases.FindAsync("lock", Token) is null);
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_service_that_is_disposed_after_a_cancelled_attempt_gives_the_lock_back()
+    {
+        var locks = new LockService(_registers, options: new LockOptions { Lease = LockOptions.LeaseMax });
+        await locks.Leases.FindAsync("lock", Token);
+        var open = new TaskCompletionSource();
+        _registers.Fault = RegisterFaults.DelayUntil(open.Task).OfProposals();
+        using var impatience = new CancellationTokenSource();
+        var cancelled = locks.TryAcquireAsync("lock", cancellationToken: impatience.Token);
+        await impatience.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => cancelled);
+        var disposing = locks.DisposeAsync();
+        open.SetResult();
+        await disposing;
+        await using var other = new LockService(_registers.Connect());
+        Assert.Equal(2, (await other.TryAcquireAsync("lock", cancellationToken: Token))?.Token);
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_watcher_sees_each_holder_and_that_there_is_none()
     {
         var time = new FakeTimeProvider();

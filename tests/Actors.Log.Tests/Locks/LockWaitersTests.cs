@@ -66,6 +66,46 @@ public sealed class LockWaitersTests
         Assert.Equal("patient", (await patient).Grant!.Owner);
     }
 
+    [Theory(Timeout = Hang.AfterMs), InlineData(false), InlineData(true)]
+    public async Task Callers_that_take_a_lock_in_a_loop_get_it_in_the_order_of_their_calls(bool isPolled)
+    {
+        await using var locks = new LockService(_registers);
+        var first = await locks.AcquireAsync("lock", cancellationToken: Token);
+        var (granted, calls) = (new List<int>(), 0);
+        var loops = Enumerable.Range(0, 8).Select(_ => LoopAsync(Timeout.InfiniteTimeSpan)).ToList();
+        if (isPolled)
+            loops.Add(LoopAsync(TimeSpan.Zero));
+        await first.DisposeAsync();
+        await Task.WhenAll(loops);
+        Assert.Equal(granted.Order(), granted);
+
+        async Task LoopAsync(TimeSpan timeout)
+        {
+            for (var round = 0; round < 20; round++)
+            {
+                (int Number, Task<HeldLock?> Held) call;
+                lock (granted)
+                    call = (calls++, locks.TryAcquireAsync("lock", timeout, Token));
+                await using var held = await call.Held;
+                if (held is null)
+                    await Task.Yield();
+                else
+                    granted.Add(call.Number);
+            }
+        }
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task An_owner_extends_its_lease_without_waiting_for_the_callers_that_wait_for_it()
+    {
+        await using var locks = new LockService(_registers);
+        await locks.Leases.AcquireAsync("lock", "holder", Lease, Token);
+        var waiting = locks.Leases.AcquireAsync("lock", "waiter", Lease, Lease, Token);
+        Assert.True((await locks.Leases.AcquireAsync("lock", "holder", Lease, Lease, Token)).Renewed);
+        Assert.Equal("holder", (await locks.Leases.AcquireAsync("lock", "other", Lease, Token)).Grant!.Owner);
+        Assert.False(waiting.IsCompleted);
+    }
+
     /// <summary>All of them have asked once, and wait.</summary>
     private async Task<(CancellationTokenSource Stop, IReadOnlyList<Task<LockResult>> Waiting)> WaitAsync(LockService locks)
     {
