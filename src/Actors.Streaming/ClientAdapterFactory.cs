@@ -1,4 +1,5 @@
 using Actors.Log;
+using Actors.Protocol.Log;
 using Actors.Streaming.Orleans10;
 using Orleans.Serialization;
 using Orleans.Streams;
@@ -14,6 +15,7 @@ internal sealed class ClientAdapterFactory(string name, string serviceId, IGrain
 
     /// <summary>With its type. Orleans would look that up among the classes of the silos, which it reads only now and then.</summary>
     private readonly GrainId _appender = GrainId.Create(ProviderProperties.Appender, name);
+    private readonly FailedEvents _failed = new();
 
     public string Name => name;
 
@@ -44,24 +46,55 @@ internal sealed class ClientAdapterFactory(string name, string serviceId, IGrain
 
     private static NotSupportedException InSilosOnly() => new("Only silos deliver queues.");
 
-    /// <summary>The silo may die before it answers. Another one then finds out whether the entry counts.</summary>
     private async Task AppendAsync(StreamId stream, ReadOnlyMemory<byte> entry)
     {
-        var (appender, id, started) = (grains.GetGrain<IStreamAppender>(_appender), Guid.NewGuid(), time.GetTimestamp());
-        long? since = null;
+        var (appender, id) = (grains.GetGrain<IStreamAppender>(_appender), Guid.NewGuid());
+        var (since, isOpen) = (default(long?), false);
         RequestContext.Set(StreamAppender.ServiceKey, serviceId);
+        try
+        {
+            await RepeatAsync(stream, AttemptAsync, isSent: () => since is not null).ConfigureAwait(false);
+        }
+        catch (Exception) when (isOpen)
+        {
+            _failed.Add(stream, new LogEntry(new(id, since!.Value), entry));
+            throw;
+        }
+
+        async Task AttemptAsync()
+        {
+            if (since is null)
+                await _failed.SettleAsync(stream, appender).ConfigureAwait(false);
+            since ??= await appender.NextAsync(stream).ConfigureAwait(false);
+            try
+            {
+                await appender.AppendAsync(stream, id, since.Value, entry).ConfigureAwait(false);
+            }
+            catch (Exception exception) when (!IsShed(exception))
+            {
+                isOpen = true;
+                throw;
+            }
+        }
+    }
+
+    private static bool IsShed(Exception exception) => exception is UnknownOutcomeException { IsOverloaded: true } or LogFullException;
+
+    /// <summary>The silo may die before it answers. Another one then finds out whether the entry counts.</summary>
+    private async Task RepeatAsync(StreamId stream, Func<Task> attempt, Func<bool> isSent)
+    {
+        var started = time.GetTimestamp();
         for (var isFirst = true; ; isFirst = false)
             try
             {
-                since ??= await appender.NextAsync(stream).ConfigureAwait(false);
-                await appender.AppendAsync(stream, id, since.Value, entry).ConfigureAwait(false);
+                await attempt().ConfigureAwait(false);
                 return;
             }
-            catch (NoQuorumException refusal) when (since is null && refusal.LacksRoom)
+            catch (NoQuorumException refusal) when (!isSent() && refusal.LacksRoom)
             {
                 throw;
             }
-            catch (RegisterException shed) when (shed is UnknownOutcomeException { IsOverloaded: true } or LogFullException)
+            catch (RegisterException shed) when (IsShed(shed))
             {
                 // Retries would add to the overload.
                 if (isFirst)
@@ -81,7 +114,7 @@ internal sealed class ClientAdapterFactory(string name, string serviceId, IGrain
                 // A gateway without this package cannot decode the call.
                 throw new SiloUnavailableException(
                     $"No silo with stream provider '{name}' runs: this client reaches only silos without streams. "
-                        + $"{(since is null ? "The event was not sent" : "The event may still be delivered")}. Start the application.",
+                        + $"{(isSent() ? "The event may still be delivered" : "The event was not sent")}. Start the application.",
                     exception
                 );
             }

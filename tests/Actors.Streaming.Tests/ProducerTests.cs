@@ -131,6 +131,44 @@ public sealed class ProducerTests : IAsyncDisposable
         }
     }
 
+    /// <summary>Otherwise the caller's next event could come before the entry is withdrawn.</summary>
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_cancellation_does_not_end_the_wait_for_a_call_that_has_begun()
+    {
+        await using var producer = new QueueProducer(new LogSlots(_guest, QueueAgent.Name), new LogOptions(), _time);
+        using var cancel = new CancellationTokenSource();
+        var (begun, ended) = (new TaskCompletionSource(), new TaskCompletionSource<int>());
+        var call = producer.NearEndAsync(_ => begun.TrySetResult() ? ended.Task : throw new InvalidOperationException(), cancel.Token);
+        await begun.Task;
+        await cancel.CancelAsync();
+        ended.SetResult(1);
+        Assert.Equal(1, await call);
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_failed_event_that_a_paused_node_has_does_not_follow_a_later_one()
+    {
+        await _log.AppendAsync(new byte[] { 1 });
+        OthersAppend(5);
+        await _log.AppendAsync(new byte[] { 2 });
+        var paused = new ConcurrentQueue<Func<Task<Infrastructure.DecidedSlots?>>>();
+        foreach (var node in _nodes.Nodes)
+            _nodes.Faults[node] = append =>
+            {
+                paused.Enqueue(append);
+                return Task.FromException<Infrastructure.DecidedSlots?>(new IOException());
+            };
+        _guest.Registers.Fault = RegisterFaults.NoQuorum;
+        await Assert.ThrowsAnyAsync<RegisterException>(() => WhileTimePassesAsync(_log.AppendAsync(new byte[] { 3 }), stepMs: 200));
+        OthersAppend(1);
+        _guest.Registers.Fault = null;
+
+        await WhileTimePassesAsync(_log.AppendAsync(new byte[] { 4 }));
+        await WhileTimePassesAsync(paused.First()());
+
+        Assert.Equal([1, 2, 3, 4], Own().Select(entry => entry.Number).Distinct());
+    }
+
     [Fact(Timeout = Hang.AfterMs)]
     public async Task Beside_others_a_producer_forwards_and_gets_no_winners()
     {
@@ -185,11 +223,11 @@ public sealed class ProducerTests : IAsyncDisposable
         Assert.Equal(Earlier, _log.Known);
     }
 
-    private async Task WhileTimePassesAsync(Task appending)
+    private async Task WhileTimePassesAsync(Task appending, int stepMs = 5)
     {
         await Eventually.IsAsync(() =>
         {
-            _time.Advance(TimeSpan.FromMilliseconds(5));
+            _time.Advance(TimeSpan.FromMilliseconds(stepMs));
             return appending.IsCompleted;
         });
         await appending;

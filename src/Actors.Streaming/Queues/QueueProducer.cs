@@ -19,28 +19,27 @@ internal sealed class QueueProducer(LogSlots slots, LogOptions options, TimeProv
     public long Known => Volatile.Read(ref _driver)?.Next ?? 0;
 
     /// <summary>Makes a call with a driver that is near the end of the log.</summary>
+    /// <param name="call">The call.</param>
+    /// <param name="cancellationToken">Ends only the wait before the call. Otherwise a caller could go on before its entry is
+    /// withdrawn.</param>
     /// <exception cref="RegisterException">The end of the log is unknown. The call was not made.</exception>
     public Task<T> NearEndAsync<T>(Func<LogDriver, Task<T>> call, CancellationToken cancellationToken)
     {
         LogDriver driver;
-        TaskCompletionSource<Task<T>>? turn = null;
+        WaitingCall<T>? waiting = null;
         var searches = false;
         lock (_lock)
         {
             driver = Driver();
             if (_waiting is not null || !driver.IsNearEnd)
             {
-                (turn, searches) = (new(), _waiting is null);
-                (_waiting ??= []).Add((near, failure) => turn.SetResult(failure is null ? call(near) : Task.FromException<T>(failure)));
+                (waiting, searches) = (new(call), _waiting is null);
+                (_waiting ??= []).Add(waiting.Make);
             }
         }
         if (searches)
             _ = ServeWaitingAsync();
-        if (turn is null)
-            return call(driver);
-        var result = turn.Task.Unwrap();
-        result.Ignore();
-        return result.WaitAsync(cancellationToken);
+        return waiting is null ? call(driver) : waiting.ResultAsync(cancellationToken);
     }
 
     public ValueTask DisposeAsync()
@@ -105,5 +104,26 @@ internal sealed class QueueProducer(LogSlots slots, LogOptions options, TimeProv
             (var calls, _waiting) = (_waiting!, []);
             return calls;
         }
+    }
+
+    /// <summary>A call that is either made or cancelled.</summary>
+    private sealed class WaitingCall<T>(Func<LogDriver, Task<T>> call)
+    {
+        private readonly TaskCompletionSource<Task<T>> _made = new();
+        private int _isTaken;
+
+        public void Make(LogDriver driver, Exception? failure)
+        {
+            if (TryTake())
+                _made.SetResult(failure is null ? call(driver) : Task.FromException<T>(failure));
+        }
+
+        public async Task<T> ResultAsync(CancellationToken cancellationToken)
+        {
+            using var cancelling = cancellationToken.Register(() => _ = TryTake() && _made.TrySetCanceled(cancellationToken));
+            return await _made.Task.Unwrap().ConfigureAwait(false);
+        }
+
+        private bool TryTake() => Interlocked.Exchange(ref _isTaken, 1) == 0;
     }
 }
