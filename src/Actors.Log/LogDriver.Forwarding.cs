@@ -140,7 +140,8 @@ internal sealed partial class LogDriver
     }
 
     /// <summary>The node to forward entries to; null if the driver proposes them.</summary>
-    private LogPeer.Candidate? ChooseNode() => _peer.HasOthers && Volatile.Read(ref _overdue) == 0 && !_failed.IsFull ? _peer.Choose() : null;
+    private LogPeer.Candidate? ChooseNode() =>
+        _peer.HasOthers && Volatile.Read(ref _overdue) == 0 && !_failed.IsFull ? _peer.Choose() : null;
 
     /// <param name="filler">What to propose if no entries are due: see <see cref="LogReplica.TakeFiller"/>.</param>
     private SlotBatch? TakeForward(out SlotProposal? filler)

@@ -173,7 +173,9 @@ public sealed class LogPeerTests : IAsyncDisposable
         _nodes.Unreached.UnionWith(_ranked);
         var isCut = new TaskCompletionSource();
         // The writer's own proposal will lose its slot.
-        _guest.Registers.Fault = (first == "finds no quorum" ? RegisterFaults.NoQuorum : RegisterFaults.DelayUntil(isCut.Task)).OfProposals();
+        _guest.Registers.Fault = (
+            first == "finds no quorum" ? RegisterFaults.NoQuorum : RegisterFaults.DelayUntil(isCut.Task)
+        ).OfProposals();
         await (
             first switch
             {
@@ -182,7 +184,7 @@ public sealed class LogPeerTests : IAsyncDisposable
                 _ => Task.CompletedTask,
             }
         );
-        await Assert.ThrowsAnyAsync<Exception>(() => PassTimeUntilAsync(failed));
+        await Assert.ThrowsAnyAsync<Exception>(() => PassTimeUntilAsync(failed, stepMs: 100));
         await PassTimeUntilAsync(_other.AppendAsync("between", Token));
         _guest.Registers.Fault = null;
         isCut.SetResult();
@@ -192,6 +194,17 @@ public sealed class LogPeerTests : IAsyncDisposable
         await PassTimeUntilAsync(landed);
 
         Assert.Equal(["between", "a", "b"], await ReadAsync());
+        Assert.Null(FailedAppends.Of(_guest).Find(Name));
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_process_that_remembers_too_many_failed_entries_forwards_no_more()
+    {
+        await MeetOtherAsync();
+        var large = new LogEntry(default, new byte[SlotBatch.BytesMax]);
+        FailedAppends.Of(_guest).Add("no longer used", new(0, [.. Enumerable.Repeat(large, 600)]));
+        await PassTimeUntilAsync(_own.AppendAsync("a", Token));
+        Assert.Empty(Asked);
     }
 
     [Fact(Timeout = Hang.AfterMs)]
@@ -287,18 +300,19 @@ public sealed class LogPeerTests : IAsyncDisposable
         await Eventually.IsAsync("a call is forwarded", async () =>
         {
             await other.Leases.ReleaseAsync("other", 0, Token);
-            await call(cancel.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+            await call(cancel.Token)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
             return Asked.Any();
         });
         return paused;
     }
 
-    private async Task PassTimeUntilAsync(Task task)
+    private async Task PassTimeUntilAsync(Task task, int stepMs = 1)
     {
         await Eventually.IsAsync(() =>
         {
             if (!task.IsCompleted)
-                _time.Advance(TimeSpan.FromMilliseconds(100));
+                _time.Advance(TimeSpan.FromMilliseconds(stepMs));
             return task.IsCompleted;
         });
         await task;

@@ -9,7 +9,7 @@ internal sealed class AbandonedAttempts(LockMachine machine)
     /// <summary>Only an outage leaves so many. Its later attempts are never sent, because they wait for the first ones.</summary>
     private const int WaitingMax = 1 << 16;
 
-    private static readonly TimeSpan FinishMax = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan FinishMax = TimeSpan.FromSeconds(2);
 
     private readonly Lock _lock = new();
     private List<(string Lock, string Owner)> _waiting = [];
@@ -38,8 +38,9 @@ internal sealed class AbandonedAttempts(LockMachine machine)
         await Detached.FromCaller();
         // Any other failure than an unknown outcome means that this process cannot use the machine.
         while (TakeWaiting() is { } attempts)
-            await ((Task)RegisterRetry.UntilKnownAsync(token => ReleaseAsync(attempts, token), TimeProvider.System, machine.Ended))
-                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await (
+                (Task)RegisterRetry.UntilKnownAsync(token => ReleaseAsync(attempts, token), TimeProvider.System, machine.Ended)
+            ).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     private async Task<LockChange[]> ReleaseAsync(List<(string Lock, string Owner)> attempts, CancellationToken cancellationToken)

@@ -200,7 +200,7 @@ public sealed class LockLeases
     }
 
     /// <summary>Asks for a lock in the caller's turn, repeatedly while another owner holds it.</summary>
-    /// <param name="mayHold">Whether the owner may have the lock from another call. Then it must not wait for those that wait for it.</param>
+    /// <param name="mayHold">Whether the owner may have the lock from another call. Then it must not queue behind its waiters.</param>
     /// <param name="wait">How long to keep asking.</param>
     /// <param name="ask">Asks once.</param>
     /// <returns><see cref="LockOutcome.HeldByAnother"/> has no grant if the lock is free for an earlier caller.</returns>
@@ -221,7 +221,9 @@ public sealed class LockLeases
                 await place.WaitAsync(Left(), cancellationToken).ConfigureAwait(false);
                 await _watch.WaitAsync(lockName, owner, Left(), cancellationToken).ConfigureAwait(false);
             }
-            var answer = await _turns.RunAsync(place.IsFirst ? ask : LookAsync, isHolder: false, Left(), cancellationToken).ConfigureAwait(false);
+            var answer = await _turns
+                .RunAsync(place.IsFirst ? ask : LookAsync, isHolder: false, Left(), cancellationToken)
+                .ConfigureAwait(false);
             if (answer.Result.Outcome != LockOutcome.HeldByAnother || Left() == TimeSpan.Zero)
                 return answer;
         }

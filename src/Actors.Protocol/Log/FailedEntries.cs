@@ -19,7 +19,7 @@ internal sealed record FailedEntries(long Floor, ImmutableList<LogEntry> Forward
             Size = Size + more.Size,
         };
 
-    /// <summary>What is left once all slots below <paramref name="next"/> are decided, and hold these entries; null if nothing is.</summary>
+    /// <summary>What is left once all slots below <paramref name="next"/> are decided, and hold these entries; null for none.</summary>
     public FailedEntries? After(long next, IEnumerable<AppliedEntry> applied)
     {
         var ids = applied.Select(each => each.Entry.Id.Value).ToHashSet();
