@@ -160,6 +160,7 @@ internal sealed record StoredThing(
         StoredFeed.Thing,
         StoredDocument.Thing,
         .. StoredSeals.Things,
+        StoredReminders.Thing,
     ];
 
     /// <summary>The first release that can store it.</summary>
