@@ -1,5 +1,6 @@
 # The checks of the Helm chart, for check. CHART names another chart than this folder's.
-chart=${CHART:-$PWD/..} released=$PWD/../../tests/Actors.Upgrade.Tests/Releases/0.8/chart.tgz
+chart=${CHART:-$PWD/..} kept=$PWD/../../tests/Actors.Upgrade.Tests/Releases
+released=$kept/0.9/chart.tgz earlier=$kept/0.8/chart.tgz
 first=(--set "tls.secret=certificates,backups.offsiteSecret=rclone")
 
 # release NAMESPACE [VALUES] [CHART]
@@ -111,7 +112,7 @@ chart_shrink() {
 
 chart_reinstall() {
   local from
-  for from in "$chart" "$released"; do
+  for from in "$chart" "$released" "$earlier"; do
     release "reinstall-$RANDOM" replicas=3 "$from"
     helm upgrade db "$from" --reuse-values --set replicas=5 > /dev/null
     claims 5
@@ -124,23 +125,25 @@ chart_reinstall() {
 }
 
 chart_released() {
-  local before step
-  release released replicas=4 "$released"
-  before=$(kubectl get statefulset/db deployment/db-follower -o 'jsonpath={..spec.template}')
-  upgrade zones=false
-  [ "$(kubectl get statefulset/db deployment/db-follower -o 'jsonpath={..spec.template}')" = "$before" ] || fail "the values of 0.8 give other pods"
-  upgrade tls.trustBundle=trust,userId=2000,shareMachines=true,replicas=3,remove=db-3
-  helm get hooks db | grep -x "  name: db-remove" > /dev/null || fail "the hook has lost its name"
-  echo "With --reuse-values, a release of 0.8 keeps its pods, and takes the new values."
+  local before step from
+  for from in "$released" "$earlier"; do
+    release "released-$RANDOM" replicas=4 "$from"
+    before=$(kubectl get statefulset/db deployment/db-follower -o 'jsonpath={..spec.template}')
+    upgrade zones=false
+    [ "$(kubectl get statefulset/db deployment/db-follower -o 'jsonpath={..spec.template}')" = "$before" ] || fail "the values of $from give other pods"
+    upgrade tls.trustBundle=trust,userId=2000,shareMachines=true,replicas=3,remove=db-3
+    helm get hooks db | grep -x "  name: db-remove" > /dev/null || fail "the hook has lost its name"
+  done
+  echo "With --reuse-values, a release of 0.9 or 0.8 keeps its pods, and takes the new values."
 
-  release released-stopped replicas=4 "$released"
+  release released-stopped replicas=4 "$earlier"
   claims 4
   stop
   refused "--set replicas=4" upgrade replicas=3,remove=db-3 $force
 
-  release released-stale restore.enabled=true "$released"
-  helm upgrade db "$released" --reuse-values --set replicas=4 > /dev/null
-  hooked upgrade db "$released" --reuse-values --set replicas=3,remove=db-3
+  release released-stale restore.enabled=true "$earlier"
+  helm upgrade db "$earlier" --reuse-values --set replicas=4 > /dev/null
+  hooked upgrade db "$earlier" --reuse-values --set replicas=3,remove=db-3
   serve
   for step in : : stop; do
     $step

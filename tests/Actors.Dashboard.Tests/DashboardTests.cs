@@ -34,7 +34,7 @@ public sealed partial class DashboardTests(Application application)
         Assert.Matches("(?s)data-zone=\"zone-n1\".*>n1<.*>50 %<.*>n2 moves to b<.*data-zone=\"zone-n3\".*tone-bad\">n3 silent<", page);
         Assert.Matches("(?s)Background jobs.*>cleanup<.*>n3<.*>half<.*does not answer", page);
         Assert.Contains("data-epoch=\"7\"", page, StringComparison.Ordinal);
-        Assert.Contains("Rollback to 0.8 is no longer possible", page, StringComparison.Ordinal);
+        Assert.Contains("Rollback to 0.9 is no longer possible", page, StringComparison.Ordinal);
         Assert.DoesNotContain("<script>alert", page + rounds, StringComparison.Ordinal);
     }
 

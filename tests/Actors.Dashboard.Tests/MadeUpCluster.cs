@@ -99,7 +99,7 @@ internal sealed class MadeUpCluster : IClusterFigures, ISiloFigures, IClusterIns
                         },
                     ],
                     Epoch = 7,
-                    Format = 16,
+                    Format = 17,
                     Decides = Nodes.Count(node => node.Problem is not null) < 2,
                     Survives = new() { Zones = ["zone-n3"] },
                     Nodes =

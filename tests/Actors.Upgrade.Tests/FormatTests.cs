@@ -60,7 +60,6 @@ public sealed class FormatTests(Installations installed)
             await nodes.AskAsync("n3", HttpMethod.Post, "/format/begin?despiteClients=true");
 
             await Eventually.IsAsync("the new format begins", async () => (await StatusAsync(nodes)).Format == Latest);
-            Assert.StartsWith($"Rollback to {Release.Last.Name} is no longer possible", (await StatusAsync(nodes)).WayBack);
             Assert.Equal("mine", await nodes.AskAsync(Guest, HttpMethod.Put, "/registers/of-guest/other"));
             await load.EndAsync();
             lost = (await nodes.Clients["n1"].GetFromJsonAsync<Heard>("/streams/ada/last"))!;
@@ -101,7 +100,7 @@ public sealed class FormatTests(Installations installed)
 
     private static Task WaitsForAsync(UpgradeCluster nodes, int format, bool isHeld, params string[] names) =>
         Eventually.IsAsync($"the format waits for {string.Join(", ", names)}", async () =>
-            await StatusAsync(nodes) is { CanGoBack: true, BeganWithThisRelease: false, Next: { } next } status
+            await StatusAsync(nodes) is { BeganWithThisRelease: false, Next: { } next } status
             && (status.Format, status.FormatHeld) == (format, isHeld)
             && next.Contains($" waits for {string.Join(", ", names)}.", StringComparison.Ordinal)
         );

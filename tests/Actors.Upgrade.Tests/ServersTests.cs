@@ -25,7 +25,7 @@ public sealed class ServersTests(Installations installed)
         await nodes.ChangeAsync(Server, UpgradeCluster.Names);
 
         await nodes.AskAsync(Guest, HttpMethod.Get, OfGrains);
-        await StatusIsAsync(nodes, status => status is { CanGoBack: true, Guests: [Guest], EarlierGuests: [Guest] });
+        await StatusIsAsync(nodes, status => status is { CanGoBack: true, Guests: [Guest], Next: null });
         await nodes.ChangeAsync(Build.Present, Guest);
         await StatusIsAsync(nodes, status =>
             status.Format == FormatRange.Present.Max

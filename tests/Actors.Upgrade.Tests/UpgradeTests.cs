@@ -12,7 +12,7 @@ namespace Actors.Upgrade.Tests;
 [Collection(nameof(Installations))]
 public sealed class UpgradeTests(Installations installed)
 {
-    /// <summary>The hold keeps a rollback possible after the last node is upgraded.</summary>
+    /// <summary>Both releases have the same format, so a rollback stays possible after the last node is upgraded.</summary>
     [Fact(Explicit = true)]
     public async Task Nodes_of_the_last_release_are_upgraded_one_by_one_and_back_and_callers_notice_nothing()
     {
@@ -24,15 +24,13 @@ public sealed class UpgradeTests(Installations installed)
             using var client = await ConnectAsync(nodes.Addresses);
             await using var load = await Load.StartAsync(nodes);
             await nodes.AskAsync("n1", HttpMethod.Put, "/stored");
-            await nodes.AskAsync("n3", HttpMethod.Post, "/format/hold");
 
             await nodes.ChangeAsync(Build.Present, "n1", "n2");
             await GreetAsync(client);
             await WorksAsync(nodes, client, "n1");
             await HungJob.CancelBesideAsync(nodes);
-            await Eventually.IsAsync("both releases have the problems of all silos, and the format waits", async () =>
-                await StatusAsync(nodes, "n1") is { Next: { } next } present
-                && next.EndsWith("It also waits for n3.", StringComparison.Ordinal)
+            await Eventually.IsAsync("both releases have the problems of all silos, and no format waits", async () =>
+                await StatusAsync(nodes, "n1") is { Next: null } present
                 && await StatusAsync(nodes, "n3") is var earlier
                 && !present.Problems.Concat(earlier.Problems).Any(problem => problem.Name == "problems-unknown")
             );
@@ -42,10 +40,7 @@ public sealed class UpgradeTests(Installations installed)
 
             await nodes.ChangeAsync(Build.Present, "n3");
             await WorksAsync(nodes, client, "n3");
-            await Eventually.IsAsync("only the hold is left", async () =>
-                await StatusAsync(nodes, "n3") is { CanGoBack: true, BeganWithThisRelease: false, Next: { } next }
-                && next.EndsWith("is held back until 'actors format begin'.", StringComparison.Ordinal)
-            );
+            Assert.True(await StatusAsync(nodes, "n3") is { CanGoBack: true, BeganWithThisRelease: false, Next: null });
 
             await nodes.ChangeAsync(release, UpgradeCluster.Names);
             await WorksAsync(nodes, client, "n1");
@@ -61,11 +56,10 @@ public sealed class UpgradeTests(Installations installed)
     }
 
     [Fact(Explicit = true)]
-    public async Task The_last_release_finds_all_that_this_build_has_stored_before_its_format_begins()
+    public async Task The_last_release_finds_all_that_this_build_has_stored()
     {
         var release = installed.Of(Release.Last);
-        await using var nodes = await UpgradeCluster.StartAsync(installed, release);
-        await nodes.ChangeAsync(Build.Present, "n1", "n2");
+        await using var nodes = await UpgradeCluster.StartAsync(installed, Build.Present);
         await nodes.AskAsync("n1", HttpMethod.Put, "/stored");
         const string Sealed = "/states/Default/absent";
         await nodes.AskAsync("n1", HttpMethod.Delete, Sealed);

@@ -41,7 +41,6 @@ upgrade() {
   rolled_out statefulset/db
   healthy 3
   check "helm test passes" prints 'Phase: +Succeeded' helm -n shop test db
-  check "the old guests keep a rollback possible" prints 'Rollback to .* is still possible' tool status
   no_write_failed
 }
 
@@ -49,7 +48,7 @@ roll_guests() {
   k set image deployment/guest silo=shop:1
   rolled_out deployment/guest
   await "the old guests have ended" are_ready 2 guest
-  await "the new format begins" prints 'Rollback to .* is no longer possible' tool status
+  check "a rollback stays possible" prints '"canGoBack": *true' tool status --json
   await "the status names the guests' pods" prints ' on guest-.* on guest-' tool status
   no_write_failed
 }

@@ -8,7 +8,7 @@ namespace Actors.Bench.Against;
 /// <param name="Node">The path of <c>actors-node</c>.</param>
 internal sealed record KeptRelease(string Bench, string Node)
 {
-    /// <summary>The name of the last release.</summary>
+    /// <summary>The release in the figures of the benchmarks' page. If you raise it, measure those sections again.</summary>
     public const string Last = "0.8";
 
     /// <summary>The same programs of this build.</summary>

@@ -155,6 +155,6 @@ public sealed class EarlierClientTests
         await using var nodes = new NodeSet();
         await nodes.StartAsync((silo, node) => silo.UseWriteOnce(options => nodes.Fill(options, node)));
         var status = await nodes.Services("n2").GetRequiredService<IClusterOperator>().GetStatusAsync(Token);
-        Assert.Equal((true, false, "", null), (status.BeganWithThisRelease, status.CanGoBack, status.WayBack, status.Next));
+        Assert.Equal(("", null), (status.WayBack, status.Next));
     }
 }

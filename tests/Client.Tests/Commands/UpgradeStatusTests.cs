@@ -36,15 +36,15 @@ public sealed class UpgradeStatusTests
     {
         var status = new ClusterStatus
         {
-            Format = 15,
-            Nodes = [new() { Name = "n1", LatestFormat = 16 }],
+            Format = 16,
+            Nodes = [new() { Name = "n1", LatestFormat = 17 }],
             EarlierGuests = ["web"],
         };
-        Assert.Equal("Rollback to 0.8 is still possible.", status.WayBack);
+        Assert.Equal("Rollback to 0.9 is still possible.", status.WayBack);
         Assert.EndsWith("It waits for guest web.", status.Next, StringComparison.Ordinal);
-        Assert.Equal("Rollback to 0.8 is no longer possible: that release cannot read format 16.", (status with { Format = 16 }).WayBack);
+        Assert.Equal("Rollback to 0.9 is no longer possible: that release cannot read format 17.", (status with { Format = 17 }).WayBack);
         Assert.Empty((status with { BeganWithThisRelease = true }).WayBack);
-        Assert.Empty((status with { Nodes = [new() { Name = "n1", LatestFormat = 15 }] }).WayBack);
+        Assert.Empty((status with { Nodes = [new() { Name = "n1", LatestFormat = 16 }] }).WayBack);
     }
 
     [Theory]

@@ -151,7 +151,7 @@ public sealed class RealClusterTests(SharedSilo silo) : IClassFixture<SharedSilo
             Assert.InRange(status.Json.GetProperty("epoch").GetInt64(), 1, 2);
             return status.ExitCode == 0
                 && (status.Json.GetProperty("format").GetInt32(), status.Json.GetProperty("canGoBack").GetBoolean())
-                    == (Protocol.Node.Identity.FormatRange.Present.Max, false)
+                    == (Protocol.Node.Identity.FormatRange.Present.Max, true)
                 && status.Json.GetProperty("nodes").EnumerateArray().All(node => node.GetProperty("state").GetString() == "Voting");
         });
         var replaced = await RunAsync("cluster", "replace", "n3", "--http", silo.Url);

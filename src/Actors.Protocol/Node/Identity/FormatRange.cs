@@ -20,7 +20,7 @@ internal sealed record FormatRange(int Min, int Max)
     /// <summary>The format of 0.7 and 0.8. Everything that 0.6 cannot read waits for it.</summary>
     public const int V15 = 15;
 
-    /// <summary>The format of 0.9. It stores each reminder as a row of its own.</summary>
+    /// <summary>The format of 0.9 and 0.10. It stores each reminder as a row of its own.</summary>
     public const int V16 = 16;
 
     /// <summary>What to do about a running silo of 0.4 or earlier. Its program, stores and backups work with this release.</summary>
@@ -32,7 +32,7 @@ internal sealed record FormatRange(int Min, int Max)
     public static FormatRange Present { get; } = new(V3, V16);
 
     /// <summary>The previous release, and the latest format that it reads.</summary>
-    public static (string Name, int Format) LastRelease { get; } = ("0.8", V15);
+    public static (string Name, int Format) LastRelease { get; } = ("0.9", V16);
 
     /// <summary>The refusal of a silo of 0.4 or earlier.</summary>
     public static string TooOld(string silo) =>
