@@ -121,7 +121,9 @@ wrong_copies() {
   check "the folder above the backups is refused" refuses "not the follower's" $copy $backups/.. offsite: 7d
   check "another password is refused" \
     refuses "another password" env RCLONE_CONFIG_OFFSITE_PASSWORD="$(rclone obscure other)" $copy $backups offsite: 7d
-  check "an empty directory is no error" $copy "$(mktemp -d)" offsite: 7d
+  check "a new directory is no error" $copy "$(mktemp -d)" offsite: 7d
+  mkdir -p unused && touch -d '2 hours ago' unused
+  check "a directory that stays empty is refused" refuses "has had no backup" $copy unused offsite: 7d
   rclone touch --s3-no-check-bucket store:shop-backups/notes/readme
   $copy $backups offsite: 7d 2> warnings
   check "a foreign name only causes a warning" grep -q warning warnings
