@@ -49,7 +49,7 @@ public sealed class TwoProvidersTests : IAsyncDisposable
     [Fact(Timeout = Hang.AfterMs)]
     public async Task A_later_provider_delivers_and_is_a_problem()
     {
-        await _silo.StartAsync(silo => silo.AddWriteOnceStreams(Name).AddMemoryStreams(Name));
+        await _silo.StartAsync(silo => LocalSilo.InDevelopment(silo).AddWriteOnceStreams(Name).AddMemoryStreams(Name));
         await RequireDeliveryAsync();
         await _silo.RequireProviderProblemsAsync($"provider-replaced: stream provider '{Name}'");
     }
@@ -59,8 +59,18 @@ public sealed class TwoProvidersTests : IAsyncDisposable
     [InlineData(Name)]
     public async Task Subscriptions_in_a_later_memory_storage_are_a_problem(string storage)
     {
-        await _silo.StartAsync(silo => silo.AddWriteOnceStreams(Name).AddMemoryGrainStorage(storage));
+        await _silo.StartAsync(silo => LocalSilo.InDevelopment(silo).AddWriteOnceStreams(Name).AddMemoryGrainStorage(storage));
         await _silo.RequireProviderProblemsAsync($"provider-replaced: grain storage '{storage}'");
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task Outside_development_events_or_subscriptions_in_memory_fail_the_start()
+    {
+        await _silo.RequireRefusalAsync($"stream provider '{Name}'", silo => silo.AddWriteOnceStreams(Name).AddMemoryStreams(Name));
+        foreach (var storage in (string[])["PubSubStore", Name])
+            await _silo.RequireRefusalAsync($"grain storage '{storage}'", silo =>
+                silo.AddWriteOnceStreams(Name).AddMemoryGrainStorage(storage)
+            );
     }
 
     [Fact(Timeout = Hang.AfterMs)]

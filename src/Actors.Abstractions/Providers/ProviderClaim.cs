@@ -33,6 +33,12 @@ internal sealed class ProviderClaim(IServiceCollection services, ProviderKind ki
     /// <summary>Whether our provider has lost its place to a later registration.</summary>
     public bool IsReplaced => _ours is not null && !IsMet && Last != _kept;
 
+    /// <summary>Whether a memory provider has the place of ours.</summary>
+    public bool LosesData => Last is { } last && kind.RegistersMemory(last);
+
+    /// <summary>The provider in messages.</summary>
+    public string Subject => name is null ? kind.Noun : $"{kind.Noun} '{name}'";
+
     /// <summary>Whether something has asked for our provider: Orleans, or a wrapper.</summary>
     public bool IsResolved => _isResolved;
 

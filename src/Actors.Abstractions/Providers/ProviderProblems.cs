@@ -6,15 +6,26 @@ using Microsoft.Extensions.Logging;
 
 namespace Actors.Providers;
 
-/// <summary>Reports each provider that has the place of ours: in the log at the start, and in the status.</summary>
+/// <summary>Reports each provider that has the place of ours: in the log at the start, and in the status. Outside
+/// development, a memory provider in the place of a durable one fails the start.</summary>
 internal sealed partial class ProviderProblems(
     IServiceProvider services,
     IEnumerable<ProviderClaim> claims,
-    ILogger<ProviderProblems> logger
-) : IHostedService, IProblemSource
+    ILogger<ProviderProblems> logger,
+    IHostEnvironment? environment = null
+) : IHostedLifecycleService, IProblemSource
 {
     public static void Add(IServiceCollection services) =>
         services.AddHostedService<ProviderProblems>().TryAddEnumerable(ServiceDescriptor.Singleton<IProblemSource, ProviderProblems>());
+
+    /// <summary>Before the silo joins, and so before the provider has confirmed a write.</summary>
+    public Task StartingAsync(CancellationToken cancellationToken) =>
+        environment?.IsDevelopment() != true && claims.FirstOrDefault(claim => claim.LosesData) is { } lossy
+            ? throw new OrleansConfigurationException(
+                $"The {lossy.Subject} is in memory instead of WriteOnce, and would lose its data when a silo stops. {MemoryRemedy(lossy)} "
+                    + "Only the environment Development allows this."
+            )
+            : Task.CompletedTask;
 
     public async Task StartAsync(CancellationToken cancellationToken)
     {
@@ -22,10 +33,20 @@ internal sealed partial class ProviderProblems(
             LogFinding(finding.Detail, finding.Remedy);
     }
 
+    public Task StartedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task StoppingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<Finding>>([.. claims.Select(Find).OfType<Finding>()]);
+
+    private static string MemoryRemedy(ProviderClaim claim) =>
+        $"Remove the memory provider, or call {claim.Kind.Call}({(claim.Name is null ? "" : $"\"{claim.Name}\"")}) "
+        + "after the line or library that adds the memory provider.";
 
     private Finding? Find(ProviderClaim claim)
     {
@@ -40,8 +61,7 @@ internal sealed partial class ProviderProblems(
             return Of(
                 isProblem: true,
                 $"is {shown} instead of WriteOnce, and loses its data when a silo stops.",
-                $"Remove the memory provider, or call {kind.Call}({(claim.Name is null ? "" : $"\"{claim.Name}\"")}) "
-                    + "after the line or library that adds the memory provider."
+                MemoryRemedy(claim)
             );
         if ((kind.MayBeWrapped && claim.IsResolved) || (isAsked && other is not null && kind.IsLazyWrapper?.Invoke(other) == true))
             return null;
@@ -55,16 +75,13 @@ internal sealed partial class ProviderProblems(
             ? Of(isProblem: false, $"stays {shown}, which was added earlier and may have data. {kind.Call} has no effect.", kind.Move)
             : null;
 
-        Finding Of(bool isProblem, string predicate, string remedy)
-        {
-            var subject = claim.Name is null ? kind.Noun : $"{kind.Noun} '{claim.Name}'";
-            return new(
+        Finding Of(bool isProblem, string predicate, string remedy) =>
+            new(
                 isProblem ? ProblemNames.ProviderReplaced : ProblemNames.ProviderUnused,
-                subject,
-                $"The {subject} {predicate}",
+                claim.Subject,
+                $"The {claim.Subject} {predicate}",
                 remedy
             );
-        }
     }
 
     private Type? ClassOf(ProviderClaim claim)

@@ -77,7 +77,7 @@ public sealed class TwoProvidersTests : IAsyncDisposable
 
         static void Configure(ISiloBuilder silo)
         {
-            silo.AddMemoryGrainStorageAsDefault().AddWriteOnceGrainStorage("x").AddMemoryGrainStorage("x");
+            LocalSilo.InDevelopment(silo).AddMemoryGrainStorageAsDefault().AddWriteOnceGrainStorage("x").AddMemoryGrainStorage("x");
             AddDatabase(silo.AddWriteOnceGrainStorage("y"), "y").UseWriteOnceReminders().UseInMemoryReminderService();
             silo.AddWriteOnceGrainDirectory("d").AddGrainDirectory("d", (_, _) => new NoGrainDirectory());
             silo.AddWriteOnceJournalStorage().Services.AddSingleton<IJournalStorageProvider, VolatileJournalStorageProvider>();
@@ -85,9 +85,21 @@ public sealed class TwoProvidersTests : IAsyncDisposable
     }
 
     [Fact(Timeout = Hang.AfterMs)]
+    public async Task Outside_development_a_later_memory_provider_fails_the_start()
+    {
+        await _silo.RequireRefusalAsync("grain storage 'x'", silo => silo.AddWriteOnceGrainStorage("x").AddMemoryGrainStorage("x"));
+        await _silo.RequireRefusalAsync("grain storage 'x'", silo => silo.AddMemoryGrainStorage("x"), "GrainStorage:x=WriteOnce");
+        await _silo.RequireRefusalAsync("grain storage 'Default'", silo => _silo.Use(silo).AddMemoryGrainStorageAsDefault());
+        await _silo.RequireRefusalAsync("reminder table", silo => silo.UseWriteOnceReminders().UseInMemoryReminderService());
+        await _silo.RequireRefusalAsync("journal storage", silo =>
+            silo.AddWriteOnceJournalStorage().Services.AddSingleton<IJournalStorageProvider, VolatileJournalStorageProvider>()
+        );
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Code_that_replaces_a_configured_provider_is_a_problem()
     {
-        await _silo.StartAsync(silo => silo.AddMemoryGrainStorage("x"), "GrainStorage:x=WriteOnce");
+        await _silo.StartAsync(silo => LocalSilo.InDevelopment(silo).AddMemoryGrainStorage("x"), "GrainStorage:x=WriteOnce");
         await _silo.RequireProviderProblemsAsync("provider-replaced: grain storage 'x'");
     }
 

@@ -30,6 +30,13 @@ internal sealed class LocalSilo : IAsyncDisposable
             }
         );
 
+    public static ISiloBuilder InDevelopment(ISiloBuilder silo)
+    {
+        var environment = silo.Services.Last(service => service.ServiceType == typeof(IHostEnvironment)).ImplementationInstance;
+        ((IHostEnvironment)environment!).EnvironmentName = Environments.Development;
+        return silo;
+    }
+
     /// <param name="configure">The lines.</param>
     /// <param name="providers">Providers in the configuration, such as <c>GrainStorage:x=Memory</c>.</param>
     public Task StartAsync(Action<ISiloBuilder> configure, params string[] providers)
@@ -50,6 +57,13 @@ internal sealed class LocalSilo : IAsyncDisposable
 
     public Task StartGuestAsync(Action<ISiloBuilder> configure) =>
         _nodes.StartGuestAsync("guest", silo => configure(silo.ConfigureLogging(logging => logging.AddProvider(Log))));
+
+    /// <summary>Demands that the start fails for a provider in memory, such as <c>grain storage 'x'</c>.</summary>
+    public async Task RequireRefusalAsync(string subject, Action<ISiloBuilder> configure, params string[] providers)
+    {
+        var refusal = await Assert.ThrowsAsync<OrleansConfigurationException>(() => StartAsync(configure, providers));
+        Assert.StartsWith($"The {subject} is in memory", refusal.Message, StringComparison.Ordinal);
+    }
 
     public async Task KillAndStartAsync()
     {
