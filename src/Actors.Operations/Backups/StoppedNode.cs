@@ -8,7 +8,7 @@ using Actors.Storage.RocksDb;
 namespace Actors.Operations;
 
 /// <summary>The data directory of a stopped single node, as a backup. Unlike a backup of the running node, it has the writes of the
-/// shutdown. Nothing in the directory changes, and its node cannot start until this is disposed of.</summary>
+/// shutdown. Its stores do not change, and its node cannot start until this is disposed of.</summary>
 internal sealed class StoppedNode : IBackup, IDisposable
 {
     private readonly string _directory;
@@ -29,6 +29,9 @@ internal sealed class StoppedNode : IBackup, IDisposable
 
     /// <summary>Whether a path is the data directory of a node.</summary>
     public static bool IsAt(string path) => StoreDirectory.HasDatabase(Path.Combine(path, StoresLeft.Registers));
+
+    /// <summary>The file in a data directory that keeps its node from starting after a move.</summary>
+    public static string MarkOf(string directory) => Path.Combine(directory, "moved");
 
     /// <summary>Opens a directory, and reads all its registers and checksums once.</summary>
     /// <exception cref="BackupException">The directory is in use, damaged, or not that of a single node.</exception>
@@ -60,6 +63,20 @@ internal sealed class StoppedNode : IBackup, IDisposable
 
     /// <summary>The opening has verified the store.</summary>
     public Task<long> VerifyAsync(IProgress<BackupProgress>? progress, CancellationToken cancellationToken) => Task.FromResult(Registers);
+
+    /// <summary>Keeps the node from taking writes that the new cluster would never get. False if the directory is not writable.</summary>
+    public bool TryMarkAsMoved()
+    {
+        try
+        {
+            File.WriteAllText(MarkOf(_directory), "'actors move' has copied this directory into another cluster.\n");
+            return true;
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            return false;
+        }
+    }
 
     public void Dispose() => _store.Dispose();
 

@@ -1,3 +1,4 @@
+using Actors.Operations;
 using Actors.Protocol.Node;
 using Actors.Storage.RocksDb;
 
@@ -27,13 +28,19 @@ internal static class NodeDirectory
         );
 
     /// <summary>Creates the directory if it is missing, and checks that it belongs to a node.</summary>
-    /// <exception cref="StoreException">The directory contains something else, or is not accessible.</exception>
+    /// <exception cref="StoreException">The directory contains something else, has moved, or is not accessible.</exception>
     public static void Require(string directory)
     {
         var path = Path.GetFullPath(directory);
         try
         {
             PrivateDirectory.Create(path);
+            if (File.Exists(StoppedNode.MarkOf(path)))
+                throw new StoreException(
+                    $"The data in '{path}' has moved to another cluster, which would never get this node's writes. Give this process the "
+                        + "settings of that cluster. To begin with an empty node, move the directory aside. If the move was only a "
+                        + $"trial, delete '{StoppedNode.MarkOf(path)}'."
+                );
             if (Directory.Exists(RegistersOf(path)))
                 return;
             if (StoreDirectory.HasDatabase(path))

@@ -24,8 +24,8 @@ internal static class MoveCommand
         var command = new ToolCommand(
             "move",
             "Copy all data of a stopped single node into a new cluster. Waits until the new nodes run, with empty data directories and "
-                + "the option Restore, fills them, and verifies each copy before they serve. The directory stays unchanged. Exit code 1 "
-                + "if the directory is in use or the cluster refuses, and 3 after --wait.",
+                + "the option Restore, fills them, and verifies each copy before they serve. Then the single node no longer starts. "
+                + "Exit code 1 if the directory is in use or the cluster refuses, and 3 after --wait.",
             $"{program.Prefix}move data/localhost",
             $"{program.Prefix}move data/localhost {program.Elsewhere}"
         )
@@ -54,7 +54,8 @@ internal static class MoveCommand
                     IsDrill = node.IsDrill,
                     Verification = Stage("Verifying"),
                 };
-                answer = AnswerOf(path, await RestoreAsync(job, node, cancellationToken), node.IsDrill);
+                var moved = await RestoreAsync(job, node, cancellationToken);
+                answer = AnswerOf(path, moved, node.IsDrill, node.TryMarkAsMoved());
 
                 void ShowWait(string reason) => show(VisibleText.InLine($"{Waiting}. {reason}"));
 
@@ -117,7 +118,7 @@ internal static class MoveCommand
         }
     }
 
-    private static Answer AnswerOf(string path, BackupSummary moved, bool isDrill) =>
+    private static Answer AnswerOf(string path, BackupSummary moved, bool isDrill, bool isMarked) =>
         Answer.Line(
             ExitCode.Done,
             new
@@ -129,6 +130,7 @@ internal static class MoveCommand
             },
             $"moved: {Amounts.Of(moved.Registers, "register")}, {Amounts.OfBytes(moved.Bytes)}, verified on the new nodes. "
                 + $"The cluster serves the data{(isDrill ? ", and is still a drill" : "")}.\n"
-                + $"Do not start the single node again. Delete '{path}' once the new cluster has a backup."
+                + (isMarked ? "The single node no longer starts." : "Do not start the single node again: its directory is not writable.")
+                + $" Delete '{path}' once the new cluster has a backup."
         );
 }

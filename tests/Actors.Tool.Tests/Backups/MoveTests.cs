@@ -25,10 +25,12 @@ public sealed class MoveTests : FakeNodeTests, IDisposable
 
     private string Store => Path.Combine(Old, "registers");
 
+    private string Mark => Path.Combine(Old, "moved");
+
     public void Dispose() => _files.Dispose();
 
     [Fact(Explicit = true, Timeout = Hang.AfterMs)]
-    public async Task Three_nodes_begin_with_what_the_one_wrote_at_its_stop_and_log_no_error()
+    public async Task Three_nodes_begin_with_what_the_one_wrote_at_its_stop_and_log_no_error_and_the_one_starts_no_more()
     {
         var (log, large) = (new LogLines(), new string('x', 400_000));
         var nodes = ((string[])["n1", "n2", "n3"]).ToDictionary(node => node, _ => $"127.0.0.1:{FreePorts.Consecutive(3)}");
@@ -63,13 +65,24 @@ public sealed class MoveTests : FakeNodeTests, IDisposable
             Assert.Equal(0, await Tool.RunAsync("reminder", "list", "cart"));
             Assert.Contains("expire", Tool.Output, StringComparison.Ordinal);
             await ExpectAsync(1, "was restored here before");
-            Assert.Equal(before, Listing());
+            Assert.Equal(before, Listing().Where(entry => !entry.StartsWith(Mark, StringComparison.Ordinal)));
             Assert.DoesNotContain(log.All, line => line.Level >= LogLevel.Error);
             await Task.WhenAll(hosts.Select(host => host.StopAsync(Token)));
         }
         finally
         {
             hosts.ForEach(host => host.Dispose());
+        }
+
+        Assert.Contains("has moved to another cluster", $"{await Record.ExceptionAsync(RunSingleAsync)}", StringComparison.Ordinal);
+        File.Delete(Mark);
+        await RunSingleAsync();
+
+        async Task RunSingleAsync()
+        {
+            using var single = Build(new(), silo => silo.UseWriteOnceLocalhost(FreePorts.Consecutive(3), Old));
+            await single.StartAsync(Token);
+            await single.StopAsync(Token);
         }
 
         void Fill(WriteOnceNodeOptions options, string node)
@@ -97,6 +110,30 @@ public sealed class MoveTests : FakeNodeTests, IDisposable
         Write("orders/2");
         await ExpectAsync(0);
         Assert.Equal([_backups[0], _backups[2]], _backups.Distinct());
+    }
+
+    [Fact]
+    public async Task Only_a_complete_move_marks_the_directory()
+    {
+        Write("orders/1");
+        Accept();
+        Node.Answers[$"POST cluster/restores/{_restore}/verify"] = FakeNode.Problem(503, "no-backup", "n2: It differs.");
+        await ExpectAsync(1);
+        Assert.False(File.Exists(Mark));
+
+        Accept();
+        await ExpectAsync(0);
+        Assert.True(File.Exists(Mark));
+    }
+
+    [Fact]
+    public async Task A_mark_that_cannot_be_written_fails_no_move()
+    {
+        Write("orders/1");
+        Accept();
+        Directory.CreateDirectory(Mark);
+        await ExpectAsync(0);
+        Assert.Contains("Do not start the single node again", Tool.Output, StringComparison.Ordinal);
     }
 
     [Fact]
