@@ -49,7 +49,8 @@ public interface IGrainStates
     /// <param name="etag">The <see cref="StoredState.ETag"/> that was read; null if the state must not exist.</param>
     /// <param name="cancellationToken">Ends the call. The state may be written all the same.</param>
     /// <returns>The new ETag.</returns>
-    /// <exception cref="Orleans.Storage.InconsistentStateException">The state has another version. Nothing was written.</exception>
+    /// <exception cref="Orleans.Storage.InconsistentStateException">The state has another version, or an unfinished transaction. Nothing
+    /// was written.</exception>
     /// <exception cref="ArgumentException">The state is too large, or the class that the grain declares cannot read it.</exception>
     Task<string> WriteAsync<T>(GrainStateId id, T state, string? etag, CancellationToken cancellationToken = default);
 
@@ -58,6 +59,7 @@ public interface IGrainStates
     /// <param name="id">The state.</param>
     /// <param name="etag">The <see cref="StoredState.ETag"/> that was read.</param>
     /// <param name="cancellationToken">Ends the call. The state may be cleared all the same.</param>
-    /// <exception cref="Orleans.Storage.InconsistentStateException">The state has another version. Nothing was written.</exception>
+    /// <exception cref="Orleans.Storage.InconsistentStateException">The state has another version, or an unfinished transaction. Nothing
+    /// was written.</exception>
     Task ClearAsync(GrainStateId id, string etag, CancellationToken cancellationToken = default);
 }

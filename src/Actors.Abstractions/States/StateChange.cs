@@ -41,6 +41,10 @@ internal sealed record StateChange(
     [Id(9)]
     public bool IsBatched { get; init; }
 
+    /// <summary>Whether to change a state that an unfinished transaction needs.</summary>
+    [Id(10)]
+    public bool IgnoresTransactions { get; init; }
+
     /// <summary>Its outcome if it is made.</summary>
     public StateChangeOutcome Effect =>
         Bytes is null ? StateChangeOutcome.Cleared

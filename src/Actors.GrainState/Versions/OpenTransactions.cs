@@ -17,13 +17,16 @@ internal static class OpenTransactions
     public static bool IsMarked(Proposal? version) => version?.Id.Value.ToByteArray().AsSpan().EndsWith(Mark) == true;
 
     /// <summary>Whether the latest version of a state has a commit record or a prepared state.</summary>
+    /// <param name="log">The state.</param>
+    /// <param name="mustShow">Whether only its JSON counts. A state that a wrapper hides is always marked.</param>
     /// <exception cref="RegisterException">There was no answer.</exception>
-    public static async Task<bool> AreInAsync(StateLog log)
+    public static async Task<bool> AreInAsync(StateLog log, bool mustShow = false)
     {
         var latest = await log.FindAsync(0).ConfigureAwait(false);
         try
         {
-            return IsMarked(latest.Record) || (await log.LoadAsync(latest).ConfigureAwait(false) is (_, { } state) && AreIn(state.Span));
+            return (!mustShow && IsMarked(latest.Record))
+                || (await log.LoadAsync(latest).ConfigureAwait(false) is (_, { } state) && AreIn(state.Span));
         }
         catch (InvalidDataException)
         {

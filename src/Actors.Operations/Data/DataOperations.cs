@@ -94,10 +94,14 @@ internal static class DataOperations
 
     public sealed record Reminder(string Grain = "", string Name = "");
 
-    public sealed record Edit(StateRow Body, bool MayHaveMore = false)
+    public sealed record Edit(StateRow Body, bool MayHaveMore = false, bool IgnoreTransactions = false)
     {
         public StateChange ToChange(bool isDryRun) =>
-            new(Body.ToId(), Body.Bytes?.ToArray(), Body.ETag, isDryRun) { MayHaveMore = MayHaveMore };
+            new(Body.ToId(), Body.Bytes?.ToArray(), Body.ETag, isDryRun)
+            {
+                MayHaveMore = MayHaveMore,
+                IgnoresTransactions = IgnoreTransactions,
+            };
     }
 
     public sealed record Batch(StateRows Body)

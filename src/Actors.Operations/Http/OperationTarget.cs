@@ -102,7 +102,7 @@ internal abstract class OperationTarget : IBackupNode, ILiveData
     public Task<StateChangeResult> ChangeStateAsync(StateChange change, CancellationToken token) =>
         CallAsync(
             change.IsDryRun ? DataOperations.CheckState : DataOperations.ChangeState,
-            new(StateRow.Of(change), change.MayHaveMore),
+            new(StateRow.Of(change), change.MayHaveMore, change.IgnoresTransactions),
             token
         );
 

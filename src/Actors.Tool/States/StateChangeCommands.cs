@@ -37,8 +37,9 @@ internal static class StateChangeCommands
                 "Store exactly these bytes, also members that the class lacks. Default: JSON is stored as compact UTF-8, "
                 + "and only JSON replaces JSON.",
         };
+        var ignore = IgnoreTransactions();
         command.Add(value);
-        foreach (var option in (Option[])[ifETag, ifAbsent, raw])
+        foreach (var option in (Option[])[ifETag, ifAbsent, raw, ignore])
             command.Add(option);
         return access.Live(command, async (parsed, data, cancellationToken) =>
         {
@@ -60,7 +61,11 @@ internal static class StateChangeCommands
             return await ChangeAsync(
                 data,
                 search,
-                new(id, bytes, parsed.GetValue(ifAbsent) ? null : etag ?? present?.ETag) { MayHaveMore = parsed.GetValue(raw) },
+                new(id, bytes, parsed.GetValue(ifAbsent) ? null : etag ?? present?.ETag)
+                {
+                    MayHaveMore = parsed.GetValue(raw),
+                    IgnoresTransactions = parsed.GetValue(ignore),
+                },
                 cancellationToken
             );
         });
@@ -79,8 +84,9 @@ internal static class StateChangeCommands
             Advice = Advice,
         };
         var selection = StateSelection.OfOneGrain(command);
-        var ifETag = IfETag();
+        var (ifETag, ignore) = (IfETag(), IgnoreTransactions());
         command.Add(ifETag);
+        command.Add(ignore);
         return access.Live(command, async (parsed, data, cancellationToken) =>
         {
             var (query, search) = (selection.QueryOf(parsed), new StateSearch(data, cancellationToken));
@@ -95,11 +101,18 @@ internal static class StateChangeCommands
                 if (present is null && isStored)
                     return Answer.Failure(ExitCode.Lost, "missing", $"{await search.WhyEmptyAsync(query)} {IdIsStored}");
             }
-            return present is not null
-                ? await ChangeAsync(data, search, new(present.Id, null, parsed.GetValue(ifETag) ?? present.ETag), cancellationToken)
-                : await search.MissingAsync(query);
+            if (present is null)
+                return await search.MissingAsync(query);
+            var clear = new StateChange(present.Id, Bytes: null, parsed.GetValue(ifETag) ?? present.ETag);
+            return await ChangeAsync(data, search, clear with { IgnoresTransactions = parsed.GetValue(ignore) }, cancellationToken);
         });
     }
+
+    private static Option<bool> IgnoreTransactions() =>
+        new("--ignore-transactions")
+        {
+            Description = "Also if an unfinished transaction needs the state. That transaction may then take effect in only some grains.",
+        };
 
     /// <summary>An empty ETag comes from a variable that was not set, and must not stand for any version.</summary>
     private static Option<string?> IfETag() =>

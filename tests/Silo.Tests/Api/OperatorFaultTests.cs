@@ -84,15 +84,22 @@ public sealed class OperatorFaultTests(OperatedApplication application) : IDispo
     }
 
     [Fact]
-    public async Task A_clear_warns_of_an_unfinished_transaction_and_still_clears()
+    public async Task A_state_with_an_unfinished_transaction_changes_only_on_request()
     {
-        var open = await ChangeAsync("""{"PendingStates":[{"TransactionManager":{}}]}"""u8.ToArray(), null);
-        Assert.Contains("unfinished transaction", $"{await ChangeAsync(null, open)}");
+        var prepared = """{"PendingStates":[{"TransactionManager":{}}]}"""u8.ToArray();
+        var open = await ChangeAsync(prepared, null);
+        foreach (var bytes in new[] { null, "{}"u8.ToArray() })
+            Assert.Contains("unfinished transaction", (await ChangeAsync(bytes, open)).GetProperty("refusal").GetString());
+        var (id, etag) = (new GrainStateId(GrainId.Parse("account/ada"), "money"), open.GetProperty("eTag").GetString()!);
+        await Assert.ThrowsAsync<Orleans.Storage.InconsistentStateException>(() => Get<IGrainStates>().ClearAsync(id, etag));
+        Assert.Equal(JsonValueKind.Null, (await ChangeAsync(prepared, open)).GetProperty("refusal").ValueKind);
+        var cleared = await ChangeAsync(null, open, "?ignoreTransactions=true");
+        Assert.Contains("unfinished transaction", cleared.GetProperty("warning").GetString());
         var plain = await ChangeAsync("{}"u8.ToArray(), null);
         Assert.Equal(JsonValueKind.Null, plain.GetProperty("refusal").ValueKind);
         Assert.DoesNotContain("unfinished transaction", $"{await ChangeAsync(null, plain)}");
 
-        async Task<JsonElement> ChangeAsync(byte[]? bytes, JsonElement? before)
+        async Task<JsonElement> ChangeAsync(byte[]? bytes, JsonElement? before, string query = "")
         {
             var change = new
             {
@@ -102,7 +109,8 @@ public sealed class OperatorFaultTests(OperatedApplication application) : IDispo
                 eTag = before?.GetProperty("eTag"),
                 bytes,
             };
-            return await (await application.Port.PostAsJsonAsync("states/change", change)).Content.ReadFromJsonAsync<JsonElement>();
+            using var answer = await application.Port.PostAsJsonAsync($"states/change{query}", change);
+            return await answer.Content.ReadFromJsonAsync<JsonElement>();
         }
     }
 

@@ -20,14 +20,24 @@ internal sealed class StateChanges(
     private const string OpenTransaction =
         "The state had an unfinished transaction, which may now take effect in only some of its grains. Check the other participants.";
 
+    private const string NeededByTransaction =
+        "It has an unfinished transaction, which would take effect in only some of its grains. Call the grain, so that Orleans finishes "
+        + "the transaction, and try again. If the grain cannot run, use 'actors state set' or 'clear' with --ignore-transactions.";
+
     private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(2);
 
     /// <inheritdoc cref="Operations.ILiveData.ChangeStateAsync"/>
-    public async Task<StateChangeResult> MakeAndWarnAsync(StateChange change, CancellationToken cancellationToken)
+    public async Task<StateChangeResult> MakeGuardedAsync(StateChange change, CancellationToken cancellationToken)
     {
         var isOpen =
             change is { IsDryRun: false, ETag: not null }
             && await OpenTransactions.AreInAsync(logs.StateOf(change.Id)).WaitAsync(cancellationToken);
+        if (isOpen && !change.IgnoresTransactions && await WouldBreakTransactionAsync(change, cancellationToken))
+        {
+            var refusal = StateEditor.Refuse(change, NeededByTransaction);
+            // The application's code tries again after a conflict.
+            return change.IsStrict ? refusal with { Outcome = StateChangeOutcome.Conflict, ETag = change.ETag } : refusal;
+        }
         var result = await MakeAsync(change, cancellationToken);
         return isOpen && result.Outcome == change.Effect ? result with { Warning = OpenTransaction } : result;
     }
@@ -50,7 +60,13 @@ internal sealed class StateChanges(
         MakeAllAsync([.. changes.Select(change => change with { IsRevert = true, IsDryRun = isDryRun, MayHaveMore = true })], MakeAsync);
 
     /// <inheritdoc cref="Operations.ILiveData.ImportAsync"/>
-    public Task<StateChangeResult[]> ImportAsync(IReadOnlyList<StateChange> changes) => MakeAllAsync(changes, MakeAndWarnAsync);
+    public Task<StateChangeResult[]> ImportAsync(IReadOnlyList<StateChange> changes) => MakeAllAsync(changes, MakeGuardedAsync);
+
+    /// <summary>A change that has nothing to do, or meets another version, keeps its own outcome.</summary>
+    private async Task<bool> WouldBreakTransactionAsync(StateChange change, CancellationToken cancellationToken) =>
+        await OpenTransactions.AreInAsync(logs.StateOf(change.Id), mustShow: true).WaitAsync(cancellationToken)
+        && await MakeAsync(change with { IsDryRun = true }, cancellationToken) is var tried
+        && (tried.Outcome, tried.ETag) == (change.Effect, change.ETag);
 
     private async Task<StateChangeResult[]> MakeAllAsync(
         IReadOnlyList<StateChange> changes,

@@ -101,7 +101,7 @@ internal sealed class StoredData(
 
     /// <inheritdoc/>
     public Task<StateChangeResult> ChangeStateAsync(StateChange change, CancellationToken cancellationToken) =>
-        editors.MakeAndWarnAsync(change, cancellationToken);
+        editors.MakeGuardedAsync(change, cancellationToken);
 
     /// <inheritdoc/>
     public Task<StateChangeResult[]> ImportAsync(IReadOnlyList<StateChange> changes, CancellationToken cancellationToken) =>
