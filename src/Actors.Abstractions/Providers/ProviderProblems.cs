@@ -58,11 +58,7 @@ internal sealed partial class ProviderProblems(
         var other = ClassOf(claim);
         var (shown, isAsked) = (other?.Name.Split('`')[0] ?? "another provider", claim.Demand == Demand.Ours);
         if (other is not null && kind.IsMemory(other))
-            return Of(
-                isProblem: true,
-                $"is {shown} instead of WriteOnce, and loses its data when a silo stops.",
-                MemoryRemedy(claim)
-            );
+            return Of(isProblem: true, $"is {shown} instead of WriteOnce, and loses its data when a silo stops.", MemoryRemedy(claim));
         if ((kind.MayBeWrapped && claim.IsResolved) || (isAsked && other is not null && kind.IsLazyWrapper?.Invoke(other) == true))
             return null;
         if (claim.IsReplaced)
