@@ -29,7 +29,7 @@ internal sealed class NodeReports(MembershipHost node, ClusterProblems problems,
             time.GetUtcNow(),
             SupportReport.VersionsNow,
             SupportReport.Show(services.GetRequiredService<IOptions<WriteOnceClusteringOptions>>().Value),
-            await GetStatusAsync(cancellationToken),
+            (await GetStatusAsync(cancellationToken)).ToShare(),
             Silo?.GetService<IClusterFigures>() is { } figures ? await figures.AskAsync(cancellationToken) : null,
             services.GetRequiredService<RecentLines>().All
         );

@@ -25,8 +25,8 @@ internal static class SupportCommand
         };
         var command = new ToolCommand(
             "support",
-            "Write a diagnostic report: versions, the configuration without secrets, the cluster's status, and the recent log lines "
-                + "and metrics of each reachable node. Review it before you share it.",
+            "Write a diagnostic report: versions, the configuration without secrets, the cluster's status, and the library's recent log "
+                + "lines and metrics of each reachable node. It may name keys: review it before you share it.",
             $"{program.Prefix}support"
         )
         {
@@ -58,7 +58,7 @@ internal static class SupportCommand
             ["tool"] =
                 $"{typeof(SupportCommand).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion} "
                 + $"on {RuntimeInformation.OSDescription}, {RuntimeInformation.FrameworkDescription}",
-            ["status"] = JsonSerializer.SerializeToNode(status, Readable),
+            ["status"] = JsonSerializer.SerializeToNode(status.ToShare(), Readable),
             ["nodes"] = new JsonArray(nodes),
         };
     }
