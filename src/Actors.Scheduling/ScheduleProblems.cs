@@ -1,4 +1,5 @@
 using Actors.Infrastructure;
+using Actors.Operations;
 using Actors.Protocol.Scheduling;
 using Actors.Server.Scheduling;
 using Microsoft.Extensions.Options;
@@ -39,13 +40,13 @@ internal sealed class ScheduleProblems(IEnumerable<AddedJob> jobs, ScheduleStore
     private Finding Describe(string name, Schedule seen, Overdue overdue)
     {
         var (open, time) = (seen.Occurrences.FindAll(each => each.IsOpen()), Times.ToOffset(overdue.Planned));
-        var cancel = $"If its job hangs, cancel it: {Command("cancel", name)}. If it only needs longer, set OverdueAfter.";
+        var cancel = $"If its job only needs longer, set OverdueAfter. If it hangs, cancel it: {Command("cancel", name)}";
         var (detail, remedy) = (seen.Find(overdue.Planned), open.Find(each => each.StartedAt is not null)) switch
         {
             ({ State: OccurrenceState.Running } own, _) => ($"has no result: {Occurrences.Show(own).Summary}.", cancel),
             ({ StartedAt: not null } own, _) => (
                 $"has no result: {Occurrences.Show(own).Summary}",
-                $"Correct the cause, or give the occurrence up: {Command("cancel", name)}."
+                $"Correct the cause, or give the occurrence up: {Command("cancel", name)}"
             ),
             (_, { } other) => (
                 $"waits for that of {Times.ToOffset(other.Planned):u}: {Occurrences.Show(other).Summary.TrimEnd('.')}.",
@@ -77,14 +78,11 @@ internal sealed class ScheduleProblems(IEnumerable<AddedJob> jobs, ScheduleStore
                 ? $"The occurrence of {shown.Planned:u} has failed {shown.Attempts - 1} times, and {shown.Summary}."
                 : $"The occurrence of {shown.Planned:u}: {shown.Summary}",
             failing.IsOpen()
-                ? $"Correct the cause, which the silos log, or give the occurrence up: {Command("cancel", name)}."
-                : $"Correct the cause, which the silos log. Then wait for the next occurrence, or begin one: {Command("run", name)}.",
+                ? $"Correct the cause, which the silos log, or give the occurrence up: {Command("cancel", name)}"
+                : $"Correct the cause, which the silos log. Then wait for the next occurrence, or begin one: {Command("run", name)}",
             since is { } first ? Times.ToOffset(first) : null
         );
     }
 
-    private static string Command(string action, string name) =>
-        name.All(each => char.IsLetterOrDigit(each) || "-_./".Contains(each))
-            ? $"actors schedule {action} {name}"
-            : $"actors schedule {action} '{name.Replace("'", @"'\''", StringComparison.Ordinal)}'";
+    private static string Command(string action, string name) => $"actors schedule {action} {ShellText.Quote(name)}";
 }

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Actors.Infrastructure;
+using Actors.Operations;
 using Actors.Server.Timelines;
 using Actors.Streaming.Agents;
 using Actors.Streaming.Failures;
@@ -81,8 +82,8 @@ internal sealed class StreamProblems(StreamAdapterFactory provider, IServiceProv
             failed.Count == 1
                 ? "The stream has 1 dead letter: a subscriber did not process an event."
                 : $"The stream has {failed.Count} dead letters.",
-            $"'actors stream failures' shows the causes. Correct them, then run 'actors stream resend {provider.Name} --stream "
-                + $"{failed.Stream}'; 'remove' in place of 'resend' drops the events.",
+            "'actors stream failures' shows the causes. Correct them, and resend the events, or drop them with 'remove' in place of "
+                + $"'resend': actors stream resend {ShellText.Join(provider.Name, "--stream", $"{failed.Stream}")}",
             failed.Since
         );
 

@@ -95,7 +95,7 @@ public sealed class HungJobTests : IAsyncDisposable
         var problem = Assert.Single(await _nodes.FindProblemsAsync());
         Assert.Equal((ProblemNames.ScheduleOverdue, Name), (problem.Kind, problem.Subject));
         Assert.Contains($"attempt 1 runs on {node}", problem.Detail, StringComparison.Ordinal);
-        Assert.Contains($"actors schedule cancel {Name}", problem.Remedy, StringComparison.Ordinal);
+        Assert.EndsWith($"actors schedule cancel {Name}", problem.Remedy, StringComparison.Ordinal);
 
         Assert.True(await _nodes[node == "n1" ? "n3" : "n1"].CancelAsync(Name, cancellationToken: Token));
         Assert.True(Assert.Single((await _nodes.ShowAsync()).Abandoned!).HoldsLock);

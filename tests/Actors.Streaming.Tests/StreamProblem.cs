@@ -14,7 +14,7 @@ internal static class StreamProblem
     public static Task WaitUntilOverAsync(SiloCluster silos, string kind, string subject) =>
         Eventually.IsAsync($"{subject} is no longer {kind}", async () => !(await ListAsync(silos, kind, subject)).Any());
 
-    private static async Task<IEnumerable<Finding>> ListAsync(SiloCluster silos, string kind, string subject)
+    public static async Task<IEnumerable<Finding>> ListAsync(SiloCluster silos, string kind, string subject)
     {
         var sources = silos.Nodes.SelectMany(node => silos.Services(node).GetServices<IProblemSource>().OfType<StreamProblems>());
         var found = await Task.WhenAll(sources.Select(source => source.FindProblemsAsync(CancellationToken.None)));

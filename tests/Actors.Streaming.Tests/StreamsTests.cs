@@ -129,6 +129,23 @@ public sealed class StreamsTests(StreamsTests.Silos silos) : IClassFixture<Strea
     }
 
     [Fact(Timeout = Hang.AfterMs)]
+    public async Task The_command_for_a_dead_letter_names_an_odd_stream_in_a_shell()
+    {
+        var stream = StreamOf(Cluster.Services("n1"), "failing", _id + string.Concat(Pasted.OddKeys.SkipLast(1)), Impatient);
+        var subject = $"{Impatient}/{stream.StreamId}";
+        await stream.OnNextAsync(1);
+        await StreamProblem.FindAsync(Cluster, ProblemNames.StreamFailures, subject);
+        var found = (await StreamProblem.ListAsync(Cluster, ProblemNames.StreamFailures, subject)).First();
+        var board = Cluster.Services("n2").GetRequiredKeyedService<IFailedDeliveries>(Impatient);
+        var shown = Assert.Single(await board.ListAsync(Token), shown => shown.Stream == $"{stream.StreamId}");
+        Assert.True(await board.RemoveAsync(shown.Id, Token));
+        Assert.Equal(
+            ["stream", "resend", Impatient, "--stream", shown.Stream],
+            await Pasted.ArgumentsAsync(Server.Problems.ProblemReport.ProblemOf(found, default).Remedy, "actors stream resend")
+        );
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task What_a_subscriber_does_not_take_is_kept_and_sent_again()
     {
         var stream = StreamOf(Cluster.Services("n1"), "failing", _id, Impatient);

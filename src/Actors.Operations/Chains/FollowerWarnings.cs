@@ -19,7 +19,8 @@ internal sealed class FollowerWarnings(IProgress<BackupEvent>? events)
         foreach (var warning in all.Except(_told))
             events?.Report(new(BackupEventKind.Warning, warning));
         _told = all;
-        return new(Join(damage), Clock, Join(kept), directory.Chains.Exists(chain => chain.IsDenied));
+        var reasons = Array.ConvertAll(kept, RetentionFile.WithoutCommand);
+        return new(Join(damage), Clock, Join(reasons), directory.Chains.Exists(chain => chain.IsDenied));
     }
 
     private static string? Join(string[] warnings) =>

@@ -16,6 +16,8 @@ internal static class RetentionFile
 {
     private const string Name = "retention";
 
+    private const string ToDelete = " To delete it: actors backup delete ";
+
     /// <param name="retention">Null if nothing is deleted.</param>
     public static void Write(BackupCatalog catalog, Timeline own, Retention? retention)
     {
@@ -56,8 +58,11 @@ internal static class RetentionFile
 
     /// <summary>Says why a chain stays, and how to delete it.</summary>
     public static string Describe(BackupCatalog catalog, BackupChain chain, string reason) =>
-        $"{chain.Folder.Name} stays beyond --keep, because {reason}. To delete it: actors backup delete "
-        + $"\"{Path.GetFullPath(chain.Folder.Path)}\"{(catalog.IsLastOfItsLine(chain) ? " --force" : "")}";
+        $"{chain.Folder.Name} stays beyond --keep, because {reason}.{ToDelete}"
+        + $"{ShellText.Quote(Path.GetFullPath(chain.Folder.Path))}{(catalog.IsLastOfItsLine(chain) ? " --force" : "")}";
+
+    /// <summary>Such a description for a text that goes on after it.</summary>
+    public static string WithoutCommand(string description) => description.Split(ToDelete)[0];
 
     private static IEnumerable<string> LinesOf(BackupCatalog catalog, Timeline own, Retention? retention)
     {

@@ -13,6 +13,12 @@ internal static class ShellText
     /// <summary>What ends single quotes in sh or PowerShell.</summary>
     private const string Apostrophes = "'\u2018\u2019\u201a\u201b";
 
+    /// <summary>A remedy in two parts: its advice, and the command that follows the advice's colon, if there is one.</summary>
+    public static (string Advice, string? Command) Split(string remedy) =>
+        remedy.IndexOf(": actors ", StringComparison.Ordinal) is >= 0 and var colon
+            ? (remedy[..(colon + 1)], remedy[(colon + 2)..])
+            : (remedy, null);
+
     /// <summary>The words, each as one argument.</summary>
     public static string Join(params IEnumerable<string> words) => string.Join(' ', words.Select(Quote));
 

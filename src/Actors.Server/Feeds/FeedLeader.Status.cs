@@ -54,8 +54,8 @@ internal sealed partial class FeedLeader
                     ProblemNames.FeedForeign,
                     name,
                     foreign.Reason,
-                    $"Give the feed a target of its own. Or run 'actors feed adopt {name}', which replaces all data in the target with "
-                        + "this cluster's states, as StateFeedOptions.AdoptsTarget does at each start."
+                    "Give the feed a target of its own. Or replace all data in the target with this cluster's states, as "
+                        + $"StateFeedOptions.AdoptsTarget does at each start: actors feed adopt {name}"
                 ),
             ];
         List<Finding> found = [.. FeedProblems.Of(status)];

@@ -34,11 +34,11 @@ internal sealed class FeedProblems(RunningFeeds running, StateFeeds feeds, SiloR
         var remedy = feed switch
         {
             { Phase: FeedPhase.Stopped } =>
-                $"Start a silo that has the feed. If the feed is gone from the code, run 'actors feed remove {feed.Name}'.",
-            { Phase: FeedPhase.Paused } => $"Run 'actors feed resume {feed.Name}'.",
+                $"Start a silo that has the feed. If the feed is gone from the code, run: actors feed remove {feed.Name}",
+            { Phase: FeedPhase.Paused } => $"Run: actors feed resume {feed.Name}",
             { Detail: not null, LagSeconds: >= FailingSeconds } => FixCause,
             { LagSeconds: >= SlowSeconds } =>
-                $"Find out why the handler is slow or hangs. 'actors feed pause {feed.Name}' cancels its call. No change is lost.",
+                $"Find out why the handler is slow or hangs. To cancel its call, which loses no change: actors feed pause {feed.Name}",
             _ => null,
         };
         if (remedy is not null)

@@ -1,5 +1,6 @@
 using Actors.ClusterClient.Direct;
 using Actors.Infrastructure;
+using Actors.Operations;
 using Actors.Protocol.Node.Identity;
 
 namespace Actors.Server.Node;
@@ -47,7 +48,8 @@ internal sealed class Newcomers(Func<string, bool> isNode, TimeProvider time) : 
             time.GetUtcNow() - waiting.Since < LateAfter ? ProblemNames.NodeJoining : ProblemNames.NodeNotAdded,
             node,
             "The node runs, and waits until the cluster adds it. Until then it is not ready, which holds up a rolling update.",
-            $"Run 'actors add {node}={waiting.Address}', or stop the node. With the Helm chart, read the log of the job that adds it.",
+            "With the Helm chart, read the log of the job that adds the node. Otherwise stop the node, or run: "
+                + $"actors add {node}={ShellText.Quote($"{waiting.Address}")}",
             waiting.Since
         );
 

@@ -25,7 +25,8 @@ internal static class BackupProblems
             Of(
                 ProblemNames.BackupKept,
                 reported?.Report.Kept,
-                "Erased states stay in these backups. Delete the chains that you do not need."
+                "Erased states stay in these backups. Delete the chains that you do not need. "
+                    + "'actors backup list DIRECTORY' has the commands."
             ),
         ];
 

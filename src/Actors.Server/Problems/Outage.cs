@@ -82,7 +82,7 @@ internal sealed class Outage
             _ when _isMajorityLost && (fault.IsLoss || fault.Kind is FaultKind.Inherits or FaultKind.Starting) =>
                 "No node can be replaced without a majority. Keep the data directory, and follow the advice of no-quorum.",
             FaultKind.Silent when Hinder(name) is [] =>
-                $"{Start([name])} Only if its disk is lost, start {name} with an empty data directory, and run 'actors replace {name}'.",
+                $"{Start([name])} Only if its disk is lost, start {name} with an empty data directory, and run: actors replace {name}",
             FaultKind.Silent => Start([name]),
             FaultKind.Starting or FaultKind.Inherits when silent is not [] => $"The node may wait for other nodes. {Start(silent)}",
             FaultKind.Inherits => "Wait until the node has copied all its data, and stop no other node meanwhile.",
@@ -101,11 +101,11 @@ internal sealed class Outage
             return $"Keep the data directory. {name} cannot be replaced before the problem of {Amounts.OfNames(awaited)} is resolved.";
         // The nodes that vote hold everything, and the other lost nodes can never come back.
         var replace = $"actors replace {name}{(hinder is [] ? "" : " --others-may-be-down")}";
-        var rebuild = $"stop {name}, move its data directory aside, start {name}, and run '{replace}'.";
+        var rebuild = $"stop {name}, move its data directory aside, start {name}, and run: {replace}";
         return kind switch
         {
-            FaultKind.Empty => $"If you still have the disk of {name}, start the node with that disk. Otherwise run "
-                + $"'{replace}{(node.Address is { } address ? $" --node {address}" : "")}'.",
+            FaultKind.Empty => $"If you still have the disk of {name}, start the node with that disk. Otherwise run: "
+                + $"{replace}{(node.Address is { } address ? $" --node {ShellText.Quote(address)}" : "")}",
             FaultKind.WrongStore => $"Start {name} with the store that it last used. If that store is lost, {rebuild}",
             _ => $"Rebuild the node from the others: {rebuild}",
         };

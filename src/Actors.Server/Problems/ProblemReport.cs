@@ -55,7 +55,7 @@ internal sealed record ProblemReport(IReadOnlyList<ClusterProblem> Listed, IRead
             Since = DateTimeOffset.FromUnixTimeSeconds((finding.Since ?? since).ToUnixTimeSeconds()),
             Silos = [.. finding.Silos ?? silos],
             Detail = LineOf(finding.Detail),
-            Remedy = LineOf(finding.Remedy),
+            Remedy = RemedyOf(finding.Remedy),
             IsNotice = ProblemNames.IsNotice(finding.Kind),
         };
 
@@ -66,6 +66,12 @@ internal sealed record ProblemReport(IReadOnlyList<ClusterProblem> Listed, IRead
         };
 
     private static uint HashOf(ClusterProblem problem) => StableHash.ComputeHash(problem.Subject);
+
+    /// <summary>A part of a command would be another command.</summary>
+    private static string RemedyOf(string remedy) =>
+        remedy.Length > TextMax && ShellText.Split(remedy) is (var advice, not null)
+            ? $"{LineOf(advice)} (the command is too long for this list)"
+            : LineOf(remedy);
 
     /// <summary>A text that is cut ends with its hash, so that different subjects stay different.</summary>
     private static string LineOf(string text)

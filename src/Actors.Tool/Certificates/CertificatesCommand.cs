@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Actors.ClusterClient.Tls;
+using Actors.Operations;
 using Actors.Settings;
 
 namespace Actors.Tool;
@@ -173,8 +174,8 @@ internal static class CertificatesCommand
                     Key = key,
                     ValidUntil = certificate.NotAfter.ToUniversalTime(),
                 },
-                $"{file} belongs to {named} until {certificate.NotAfter:yyyy-MM-dd}. Use it with --tls-ca {folder.AuthorityFile} "
-                    + $"--tls-cert {file} --tls-key {key}"
+                $"{file} belongs to {named} until {certificate.NotAfter:yyyy-MM-dd}. Use it with "
+                    + ShellText.Join("--tls-ca", folder.AuthorityFile, "--tls-cert", file, "--tls-key", key)
             );
             return Task.FromResult(end is null ? answer : answer.Noting(advice));
         });

@@ -62,7 +62,7 @@ internal static class StreamCommands
                 Line($"  {name, -14}{text}");
         }
 
-        void Line(string text) => terminal.Output.WriteLine(VisibleText.Of(text));
+        void Line(string text) => terminal.Output.WriteLine(VisibleText.InLine(text));
     }
 
     private static ToolCommand Steer(

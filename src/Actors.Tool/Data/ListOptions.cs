@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Actors.Operations;
 
 namespace Actors.Tool;
 
@@ -63,7 +64,7 @@ internal sealed class ListOptions
         if (nameless > 0)
             terminal.Error.WriteLine(Pages.NamelessLine(nameless));
         if (next is not null)
-            terminal.Error.WriteLine($"more: Go on with --after '{next.Replace("'", @"'\''")}'");
+            terminal.Error.WriteLine($"more: Go on with --after {ShellText.Quote(next)}");
         return Answer.Printed;
     }
 

@@ -133,7 +133,7 @@ internal sealed record ChangeCommand(
         else if (console.Profile.Capabilities.Interactive && console.Profile.Out.IsTerminal)
             await console
                 .Status()
-                .StartAsync("The change is decided.", status => WaitAsync(line => status.Status(Markup.Escape(line)), Interval));
+                .StartAsync("The change is decided.", status => WaitAsync(line => status.Status(ProgressLine.MarkupOf(line)), Interval));
         else
             await WaitAsync(console.WriteLine, LogInterval);
 

@@ -81,7 +81,7 @@ internal static class StatusCommand
             try
             {
                 var status = await AskAsync(cluster, cancellationToken);
-                return StatusTable.Of(status, rates.Next(status), runner.Time.GetUtcNow());
+                return StatusTable.Of(status, rates.Next(status), runner.Time.GetUtcNow(), terminal.IsOutputTerminal);
             }
             catch (Exception exception) when (exception is UnreachableException or RefusedException)
             {

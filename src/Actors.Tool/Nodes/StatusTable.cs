@@ -10,12 +10,13 @@ internal static class StatusTable
 {
     /// <param name="decisions">The decisions in a second, by the names of the nodes; null if they are not known.</param>
     /// <param name="now">For the age of the last backup.</param>
-    public static IRenderable Of(ClusterStatus status, IReadOnlyDictionary<string, double>? decisions, DateTimeOffset now)
+    /// <param name="isRedrawn">Whether it is drawn anew in its place.</param>
+    public static IRenderable Of(ClusterStatus status, IReadOnlyDictionary<string, double>? decisions, DateTimeOffset now, bool isRedrawn = false)
     {
         var lines = new List<IRenderable>
         {
             new Text(VisibleText.Of(status.Headline), new Style(ColorOf(status.Availability), decoration: Decoration.Bold)),
-            ProblemLines.Of(status.ProblemList),
+            ProblemLines.Of(status.ProblemList, isRedrawn),
             Line(
                 $"epoch {status.Epoch}, {(status.IsChanging ? "not settled yet, " : "")}"
                     + $"{status.Acceptors} {(status.Acceptors == 1 ? "acceptor" : "acceptors")}, format {status.Format}"

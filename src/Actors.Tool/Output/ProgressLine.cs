@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Actors.Operations;
 using Spectre.Console;
 
 namespace Actors.Tool;
@@ -17,9 +18,12 @@ internal static class ProgressLine
         if (!visible)
             return run(_ => { });
         if (console.Profile.Capabilities.Interactive && console.Profile.Out.IsTerminal)
-            return console.Status().StartAsync(Markup.Escape(begin), status => run(line => status.Status(Markup.Escape(line))));
+            return console.Status().StartAsync(MarkupOf(begin), status => run(line => status.Status(MarkupOf(line))));
         return run(NowAndThen(console, visible));
     }
+
+    /// <summary>A line as the console shows it. It may name keys.</summary>
+    public static string MarkupOf(string line) => Markup.Escape(VisibleText.InLine(line));
 
     /// <summary>Shows only a line now and then. That also fits a command in a pipe, whose neighbours print to the same terminal.</summary>
     public static Action<string> NowAndThen(IAnsiConsole console, bool visible)
@@ -30,7 +34,7 @@ internal static class ProgressLine
             if (!visible || Stopwatch.GetElapsedTime(last) < LogInterval)
                 return;
             last = Stopwatch.GetTimestamp();
-            console.WriteLine(line);
+            console.WriteLine(VisibleText.InLine(line));
         };
     }
 }

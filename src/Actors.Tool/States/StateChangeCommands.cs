@@ -173,7 +173,7 @@ internal static class StateChangeCommands
                     ? $"No grain of the type '{type}' has a state: see 'actors state types'.{PaddedNames.CauseOf(query)} "
                         + "To create the first one, name it with --state."
                     : $"Grains of the type '{type}' have only {StateSearch.TextOf(used)}.{PaddedNames.CauseOf(query)}"
-                        + $"{StateSearch.SuggestionOf(query, used)} To create another state, give --state and --if-absent."
+                        + $" To create another state, give --state and --if-absent.{StateSearch.SuggestionOf(query, used)}"
             );
         return query.Storage is { } storage ? new(grain, state, storage) : new(grain, state);
     }

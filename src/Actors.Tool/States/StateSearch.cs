@@ -14,15 +14,15 @@ internal sealed class StateSearch(IStoredData data, CancellationToken cancellati
 
     /// <summary>The refusal to choose among states.</summary>
     public static UsageException Several(string owner, IEnumerable<(string State, string Storage)> names) =>
-        new($"{owner} has several states. Choose one: {OptionsOf(names)}.");
+        new($"{owner} has several states. Choose one:{OptionsOf(names)}");
 
     public static IEnumerable<(string State, string Storage)> NamesOf(IEnumerable<StoredState> states) =>
         states.Select(state => (state.Id.State, state.Id.Storage)).Distinct();
 
     public static string TextOf(IEnumerable<(string State, string Storage)> names) =>
-        string.Join(", ", names.Select(name => $"'{name.State}' in '{name.Storage}'"));
+        VisibleText.InLine(string.Join(", ", names.Select(name => $"'{name.State}' in '{name.Storage}'")));
 
-    /// <summary>A question, after a space, if a query has one of the names with padding or in another letter case; else empty.</summary>
+    /// <summary>The option, to end a line, if a query has one of the names with padding or in another letter case; else empty.</summary>
     public static string SuggestionOf(StateQuery query, IEnumerable<(string State, string Storage)> names) =>
         names
             .SelectMany(name =>
@@ -33,7 +33,7 @@ internal sealed class StateSearch(IStoredData data, CancellationToken cancellati
                 }
             )
             .Where(each => PaddedNames.IsTypoOf(each.Typed, each.Name))
-            .Select(each => $" Do you mean --{each.Option} '{each.Name}'?")
+            .Select(each => $" Perhaps you mean: --{each.Option} {ShellText.Quote(each.Name)}")
             .FirstOrDefault("");
 
     public async Task<Answer> MissingAsync(StateQuery query) => Answer.Failure(ExitCode.Lost, "missing", await WhyEmptyAsync(query));
@@ -48,7 +48,7 @@ internal sealed class StateSearch(IStoredData data, CancellationToken cancellati
             query.IsExact ? $"{query.Prefix} has no {what}."
             : query.Prefix.Length == 0 ? $"There is no {what}."
             : $"No grain whose id begins with '{query.Prefix}' has a {what}.";
-        fact += PaddedNames.CauseOf(query);
+        fact = VisibleText.InLine(fact + PaddedNames.CauseOf(query));
         return data is BackupReader { IsPipe: true } ? fact : $"{fact} {await InsteadAsync(query)}".TrimEnd();
     }
 
@@ -92,7 +92,10 @@ internal sealed class StateSearch(IStoredData data, CancellationToken cancellati
     {
         var all = names.ToList();
         var isOneStorage = all.DistinctBy(name => name.Storage).Count() == 1;
-        return string.Join(", or ", all.Select(name => $"--state '{name.State}'{(isOneStorage ? "" : $" --storage '{name.Storage}'")}"));
+        return string.Concat(
+            from name in all
+            select $"\n  --state {ShellText.Quote(name.State)}{(isOneStorage ? "" : $" --storage {ShellText.Quote(name.Storage)}")}"
+        );
     }
 
     private async Task<string> InsteadAsync(StateQuery query)
@@ -109,7 +112,7 @@ internal sealed class StateSearch(IStoredData data, CancellationToken cancellati
             return $"Do you mean {other.TrimEnd('/')}? {GrainNames.Rules}";
         var type = GrainNames.TypeOf(query.Prefix);
         if (query.Prefix != $"{type}/" && await ExistsAsync($"{type}/", isExact: false))
-            return $"'actors state list {type}' shows the grains that have one.";
+            return $"To see the grains that have one: actors state list {ShellText.Quote(type)}";
         var types = (await FindGroupsAsync()).Where(group => group.States > 0).Select(group => group.Name).Distinct().ToList();
         return types.Count == 0
             ? ""

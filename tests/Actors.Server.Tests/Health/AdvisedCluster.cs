@@ -186,7 +186,7 @@ internal sealed partial class AdvisedCluster : IAsyncDisposable
 
     [GeneratedRegex(
         @"Start ((?<start>n\d)(, | and )?)+or repair|stop (?<aside>n\d), move its data directory aside|(?<stop>stop all nodes)"
-            + "|(?<restore>with the option Restore)|'actors (?<command>[^']+)'"
+            + "|(?<restore>with the option Restore)|'actors (?<command>[^']+)'|: actors (?<command>.+)$"
     )]
     private static partial Regex Steps();
 

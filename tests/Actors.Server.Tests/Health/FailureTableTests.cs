@@ -39,9 +39,9 @@ public sealed class FailureTableTests
             },
         ["DNS fails"] = () =>
             new(Unnoticed(cluster => cluster.Ailing.HasDns = false), Works, NoAdvice) { Nodes = Three(hasNames: true), Repair = Heal },
-        ["a disk is lost"] = () => new(cluster => cluster.LoseDisksAsync("n1"), WithoutN1, "run 'actors replace n1 --node [^']+'"),
+        ["a disk is lost"] = () => new(cluster => cluster.LoseDisksAsync("n1"), WithoutN1, "run: actors replace n1 --node .+"),
         ["files on one disk"] = () =>
-            new(Do(cluster => Damage(cluster, "*.log")), WithoutN1, "stop n1, move .*'actors replace n1'")
+            new(Do(cluster => Damage(cluster, "*.log")), WithoutN1, "stop n1, move .*: actors replace n1$")
             {
                 Configure = (silo, _) => silo.UseWriteOnce(options => options.ScrubWithin = TimeSpan.FromSeconds(10)),
             },
@@ -54,7 +54,7 @@ public sealed class FailureTableTests
             new(
                 cluster => cluster.LoseDisksAsync("n3", "n6"),
                 "The application works without redundancy: n3 and n6 do not vote.",
-                "run 'actors replace n[36] --node [^']+'"
+                "run: actors replace n[36] --node .+"
             )
             {
                 Nodes = () => new(hasTls: false, count: 6) { HasNames = false, HasFaultyDisk = false },
@@ -119,7 +119,7 @@ public sealed class FailureTableTests
             new(
                 cluster => cluster.LoseDisksAsync("n4", "n5"),
                 "The application works without redundancy: n4 and n5",
-                "run 'actors replace [^']+'"
+                "run: actors replace .+"
             )
             {
                 Nodes = () => new(hasTls: false) { HasNames = false, HasFaultyDisk = false },
@@ -189,7 +189,7 @@ public sealed class FailureTableTests
     private static async Task FailDuringReplacementAsync(AdvisedCluster cluster)
     {
         await cluster.LoseDisksAsync("n1");
-        await cluster.WaitForAsync(WithoutN1, "'actors replace n1 ");
+        await cluster.WaitForAsync(WithoutN1, ": actors replace n1 ");
         cluster.Ailing.BeforeSync = store =>
         {
             if (store == "registers")

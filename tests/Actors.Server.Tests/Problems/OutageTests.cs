@@ -31,11 +31,11 @@ public sealed class OutageTests
     }
 
     [Theory]
-    [InlineData("vvs", "n3", "^Start n3.* Only if its disk is lost.*'actors replace n3'")]
-    [InlineData("vve", "n3", "^If you still have the disk.*'actors replace n3'")]
-    [InlineData("vvo", "n3", "^Start n3 with the store that it last used.*aside.*'actors replace n3'")]
-    [InlineData("vvd", "n3", "aside.*'actors replace n3'")]
-    [InlineData("vvvee", "n4", "'actors replace n4 --others-may-be-down'")]
+    [InlineData("vvs", "n3", "^Start n3.* Only if its disk is lost.*: actors replace n3$")]
+    [InlineData("vve", "n3", "^If you still have the disk.*: actors replace n3$")]
+    [InlineData("vvo", "n3", "^Start n3 with the store that it last used.*aside.*: actors replace n3$")]
+    [InlineData("vvd", "n3", "aside.*: actors replace n3$")]
+    [InlineData("vvvee", "n4", ": actors replace n4 --others-may-be-down$")]
     [InlineData("vvvse", "n5", "before the problem of n4 is resolved.$")]
     [InlineData("vvvie", "n5", "before the problem of n4 is resolved.$")]
     [InlineData("vss", "the cluster", "^Start n2 and n3, or repair")]

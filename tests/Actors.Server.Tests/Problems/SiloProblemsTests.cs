@@ -13,6 +13,13 @@ public sealed class SiloProblemsTests
     private readonly FakeTimeProvider _time = new();
 
     [Fact]
+    public void A_command_is_not_cut()
+    {
+        var finding = new Finding(ProblemNames.StreamFailures, "s", "", $"Run: actors stream remove e --stream {new string('x', 1000)}");
+        Assert.Equal("Run: (the command is too long for this list)", ProblemReport.ProblemOf(finding, default).Remedy);
+    }
+
+    [Fact]
     public async Task The_first_sight_counts_until_the_problem_ends()
     {
         var (source, first) = (new MadeUpSource(Delayed("a")), _time.GetUtcNow());

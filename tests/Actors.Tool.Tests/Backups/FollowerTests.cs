@@ -107,7 +107,7 @@ public sealed class FollowerTests : IDisposable
         Assert.All(earlier, chain => Assert.Equal([0, 1, 2], chain.Numbers));
         var tool = new ToolLine();
         Assert.Equal(0, await tool.RunAsync("backup", "list", _directory.Path));
-        Assert.Contains($"actors backup delete \"{earlier[0].Path}\"", tool.Error);
+        Assert.Contains($"actors backup delete {ShellText.Quote(earlier[0].Path)}\n", tool.Error);
         Assert.Equal(
             (0, 1),
             (await tool.RunAsync("backup", "delete", earlier[0].Path), await tool.RunAsync("backup", "delete", latest.Path))

@@ -48,7 +48,7 @@ public sealed class ListTests : DataTests
     public async Task A_list_with_a_limit_tells_where_it_goes_on_and_what_it_could_not_place()
     {
         Data.Nameless = 3;
-        await ExpectAsync(0, "state list cart --limit 3", "--after 'Default/cart/cart/5'", "nameless: 3 states");
+        await ExpectAsync(0, "state list cart --limit 3", "--after Default/cart/cart/5\n", "nameless: 3 states");
         var (_, first) = await Tool.RunJsonAsync("state", "list", "cart", "--limit", "3");
         Assert.Equal((3, 3), (first.GetProperty("states").GetArrayLength(), first.GetProperty("nameless").GetInt32()));
         var (_, rest) = await Tool.RunJsonAsync("state", "list", "cart", "--after", first.GetProperty("next").GetString()!);

@@ -111,6 +111,27 @@ public sealed class RevertTests : DataTests, IClassFixture<RealDataTests.Applica
     }
 
     [Fact]
+    public async Task The_commands_of_a_revert_name_an_odd_grain_and_file_in_a_shell()
+    {
+        var (key, undo) = (string.Concat(Pasted.OddKeys.SkipLast(1)), PathOf("it's $(touch x)"));
+        await SetAsync(IdOf(key), "1");
+        var good = await BackUpAsync();
+        await BackUpAsync();
+        await SetAsync(IdOf(key), "2");
+        string[] revert = ["state", "revert", $"{_type}/{key}", "--exact", "--to", $"{good:O}", "--backup", Backups, "--undo-file", undo];
+        await Tool.RunAsync([.. revert, "--until", $"{DateTimeOffset.UtcNow:O}", "--yes"]);
+        var offered = await Pasted.ArgumentsAsync(Tool.Error, "actors state revert");
+        Assert.Equal(revert[..4], offered[..4]);
+
+        Tool.Options = [];
+        Assert.Equal(0, await Tool.RunAsync([.. offered, "--yes"]));
+        Assert.Equal("1", (await States.FindAsync<string>(IdOf(key), End))!.State);
+        Assert.Contains($"{undo}.rest", await Pasted.ArgumentsAsync(Tool.Error, "actors state revert --resume"));
+        Assert.Equal(0, await Tool.RunAsync([.. await Pasted.ArgumentsAsync(Tool.Output, "actors state undo"), "--yes"]));
+        Assert.Equal("2", (await States.FindAsync<string>(IdOf(key), End))!.State);
+    }
+
+    [Fact]
     public async Task An_end_in_the_interval_of_the_beginning_names_the_next_backup()
     {
         await SetAsync("a=1");

@@ -74,7 +74,7 @@ public sealed class StateTests : DataTests
         Data.Put("cart/ada", "2", "history");
         Data.Put("cart/ada", "3", "history", "Archive");
         foreach (var command in (string[])["get cart/ada", "set cart/ada 5", "clear cart/ada", "clear cart/ada --state history"])
-            await ExpectAsync(2, $"state {command}", "--state 'history' --storage 'Archive'");
+            await ExpectAsync(2, $"state {command}", "--state history --storage Archive\n");
         await ExpectAsync(0, "state get cart/ada --storage Archive");
         Assert.Equal("3", Tool.RawText);
         await ExpectAsync(1, "state get cart/ada --state History", "'history' in 'Archive', 'cart' in 'Default'");
@@ -118,9 +118,9 @@ public sealed class StateTests : DataTests
     [Fact]
     public async Task White_space_around_a_name_is_named_as_the_cause()
     {
-        await ExpectAsync(1, "state get cart/ada --state cart\u00a0", "ends with white space (U+00A0)", "Do you mean --state 'cart'?");
-        await ExpectAsync(1, "state clear cart/ada --storage \ufeffDefault", "(U+FEFF)", "Do you mean --storage 'Default'?");
-        await ExpectAsync(2, "state set cart/ada 1 --state \tcart", "(U+0009)", "Do you mean --state 'cart'?");
+        await ExpectAsync(1, "state get cart/ada --state cart\u00a0", "ends with white space (U+00A0)", "mean: --state cart\n");
+        await ExpectAsync(1, "state clear cart/ada --storage \ufeffDefault", "(U+FEFF)", "mean: --storage Default\n");
+        await ExpectAsync(2, "state set cart/ada 1 --state \tcart", "(U+0009)", "mean: --state cart\n");
         await ExpectAsync(1, "state set \ufeffcart/ada\u00a0 1", "(U+FEFF)", "Do you mean cart/ada?");
         await ExpectAsync(2, "state set cart\u200b/bob 1", "(U+200B)");
         await ExpectAsync(0, "state list cart\u00a0", "(U+00A0)", "Do you mean cart?");
@@ -133,14 +133,14 @@ public sealed class StateTests : DataTests
     public async Task Where_nothing_is_found_it_says_what_exists()
     {
         Data.Usages.Enqueue(Data.Usages.Dequeue() with { Groups = [Group("cart", "cart", 1), Group("seat", "row", 0)] });
-        await ExpectAsync(1, "state get cart/bob", "'actors state list cart'");
+        await ExpectAsync(1, "state get cart/bob", ": actors state list cart\n");
         await ExpectAsync(0, "state list CartGrain", "Do you mean cart?");
         await ExpectAsync(0, "state list carts", "Grain types with states: cart.");
         await ExpectAsync(2, "state get ada", "TYPE/KEY");
         await ExpectAsync(2, "state set carts/ada 1", "--state");
-        await ExpectAsync(2, "state set cart/ada 1 --state Cart", "have only 'cart' in 'Default'. Do you mean --state 'cart'?");
+        await ExpectAsync(2, "state set cart/ada 1 --state Cart", "have only 'cart' in 'Default'.", "mean: --state cart\n");
         await ExpectAsync(0, "state set cart/ada 1 --state Cart --if-absent");
-        await ExpectAsync(1, "state get cart/ada --state CART", "Do you mean --state 'Cart'?");
+        await ExpectAsync(1, "state get cart/ada --state CART", "mean: --state Cart\n");
         await ExpectAsync(0, "state set carts/ada 1 --state cart");
         // All seats are cleared.
         await ExpectAsync(0, "state set seat/a 1");

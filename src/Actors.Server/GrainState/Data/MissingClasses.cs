@@ -68,8 +68,8 @@ internal sealed class MissingClasses(
                 now - since >= lasting ? ProblemNames.DataStranded : ProblemNames.ClassMissing,
                 type.Name,
                 $"No running silo has the class of this grain type, which has {type.Data}.",
-                $"Start a silo with the class. If it was renamed: actors state rename '{type.Name}' NEW-TYPE. If it is gone, clear its "
-                    + "states and remove its reminders.",
+                "Start a silo with the class. If it is gone, clear its states and remove its reminders. If it was renamed: "
+                    + $"actors state rename {ShellText.Quote(type.Name)} NEW-TYPE",
                 since
             ),
         ];

@@ -168,8 +168,8 @@ internal sealed class TypeRenamer(
     private async Task<string?> FindObstacleAsync(TypeRename rename, StoredState old) =>
         old.Bytes is null ? "is damaged. Replace it from a backup, or clear it."
         : rename.Strands(old.Id.State)
-            ? $"is named after the old class, as that of a JournaledGrain is. Add --state '{old.Id.State}=NEW', with the full name of the "
-                + "new class, or with the same name to keep it."
+            ? "is named after the old class, as that of a JournaledGrain is. With the full name of the new class as NEW, or the same name "
+                + $"to keep it, add: --state {ShellText.Quote($"{old.Id.State}=NEW")}"
         : !rename.IgnoresTransactions && await OpenTransactions.AreInAsync(logs.StateOf(old.Id))
             ? "has an unfinished transaction, whose participants know only the old id. Run the old class, call the grain, and stop its "
                 + "silos in order. --ignore-transactions moves it anyway, and the transaction may never end."

@@ -87,7 +87,7 @@ public sealed partial class StoredDataTests
 
     [Theory]
     [InlineData("sled", "wishes", """{"Count":"many"}""", "cannot read the value")]
-    [InlineData("sledge", "Shop.SledgeGrain", "{}", "--state 'Shop.SledgeGrain=NEW'")]
+    [InlineData("sledge", "Shop.SledgeGrain", "{}", "Shop.SledgeGrain=NEW")]
     [InlineData("sleigh", "money", """{"PendingStates":[{"TransactionManager":{}}]}""", "unfinished transaction")]
     public async Task A_state_that_the_new_type_could_not_use_stays(string type, string state, string json, string reason)
     {
@@ -179,6 +179,7 @@ public sealed partial class StoredDataTests
         Finding? found = null;
         await Eventually.IsAsync("it is listed", async () => (found = await FindAsync()) is not null);
         Assert.Equal(ProblemNames.ClassMissing, found!.Kind);
+        Assert.EndsWith($": actors state rename {ShellText.Quote(found.Subject)} NEW-TYPE", found.Remedy, StringComparison.Ordinal);
         Assert.True(time.GetUtcNow() - found.Since >= TimeSpan.FromSeconds(20));
         await RenameAsync(new("pram", "trolley"));
         Assert.Equal("tea", (await Trolley("pram").GetAsync()).Note);
