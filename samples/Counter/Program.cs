@@ -44,8 +44,10 @@ app.MapPost("/carts/{cart}/{item}", (string cart, string item, IGrainFactory gra
 app.MapGet("/silos", async (IGrainFactory grains) =>
     (await grains.GetGrain<IManagementGrain>(0).GetHosts()).Values.CountBy(status => $"{status}").ToDictionary()
 );
-app.MapWriteOnceApi("/api");
-app.MapWriteOnceDashboard("/cluster");
+
+// Without a login: the sample listens only on loopback, and has no proxy.
+app.MapWriteOnceApi("/api", api => api.TrustLocalhost = true);
+app.MapWriteOnceDashboard("/cluster", page => page.TrustLocalhost = true);
 app.MapHealthChecks("/health/ready", new() { Predicate = check => check.Name == "node" });
 app.Run();
 return 0;

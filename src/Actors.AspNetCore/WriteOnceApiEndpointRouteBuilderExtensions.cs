@@ -3,6 +3,7 @@ using Actors;
 using Actors.AspNetCore;
 using Actors.AspNetCore.Calls;
 using Actors.AspNetCore.Routes;
+using Actors.Server.Operator;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -17,10 +18,10 @@ public static class WriteOnceApiEndpointRouteBuilderExtensions
     /// app.MapWriteOnceApi("/api", api => (api.ReaderPolicy, api.WriterPolicy, api.OperatorPolicy) = ("staff", "shops", "admins"));
     /// </code>
     /// </summary>
-    /// <remarks>Until the application says who may call, a call answers only at <c>localhost</c>, and no page of another site. A policy of
-    /// <see cref="WriteOnceApiOptions"/> says it for one role. <c>RequireAuthorization</c> or <c>AllowAnonymous</c> on the group says it
-    /// for readers and writers. Behind a proxy, set all three policies: the application cannot always tell that a proxy on its machine
-    /// calls for others.</remarks>
+    /// <remarks>A policy of <see cref="WriteOnceApiOptions"/> names the callers of one role. <c>RequireAuthorization</c> or
+    /// <c>AllowAnonymous</c> on the group names readers and writers. Any other call answers only at <c>localhost</c>, and only in the
+    /// environment <c>Development</c> or with <see cref="WriteOnceApiOptions.TrustLocalhost"/>. If no role can have a caller, the
+    /// application fails to start.</remarks>
     /// <param name="endpoints">The endpoints of a web application with <c>UseWriteOnce</c>: a node, a guest or an Orleans client.</param>
     /// <param name="prefix">The route below which the calls are; may be empty. Default: <c>/api</c>.</param>
     /// <param name="configure">Says who may call; null for the defaults.</param>
@@ -40,11 +41,13 @@ public static class WriteOnceApiEndpointRouteBuilderExtensions
         var options = new WriteOnceApiOptions();
         configure?.Invoke(options);
         var group = endpoints.MapGroup(prefix);
-        var (routes, api) = (group.MapGroup("").WithWriteOnceProblems(), new Api(endpoints.ServiceProvider, options));
+        var (routes, services) = (group.MapGroup("").WithWriteOnceProblems(), endpoints.ServiceProvider);
+        var api = new Api(services, options, LocalCaller.Counts(services, options.TrustLocalhost));
         routes.MapRegisters(api);
         routes.MapKeyValues(api);
         routes.MapLocks(api);
         routes.MapOperations(api);
+        new CallerCheck(services, prefix, [api.Reader, api.Writer, api.Operator]).RunAtStart();
         return group;
     }
 }

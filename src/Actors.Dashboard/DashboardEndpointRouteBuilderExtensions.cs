@@ -12,18 +12,17 @@ namespace Microsoft.AspNetCore.Builder;
 public static class DashboardEndpointRouteBuilderExtensions
 {
     /// <summary>
-    /// Shows the cluster of this silo in a browser: nodes and their figures, leaders, locks, schedules, streams, registers and logs. Its
-    /// buttons steer schedules, and send events again that a subscription did not take, or remove them. Operators also see the states of
-    /// grains, reminders, the map, and what fills the disk. It loads nothing from another host.
+    /// Shows the cluster of this silo in a browser: nodes and their figures. Operators also see the states of grains, reminders, the
+    /// map, leaders, locks, schedules, streams, registers, logs, and what fills the disk. Their buttons steer schedules, and resend or
+    /// remove dead letters. It loads nothing from another host.
     /// This process keeps the application's figures of the last hour, also while no page is open.
     /// <code>
     /// app.MapWriteOnceDashboard("/cluster", o => o.OperatorPolicy = "operators").RequireAuthorization("staff");
     /// </code>
     /// </summary>
-    /// <remarks>It shows keys and values. Without <c>RequireAuthorization</c> or <c>AllowAnonymous</c>, it opens only at
-    /// <c>http://localhost</c> on the machine of the application. With one of them, the pages for operators need
-    /// <see cref="WriteOnceDashboardOptions.OperatorPolicy"/>. <c>AllowAnonymous</c> shows the others to every caller, and their buttons
-    /// only on that machine.</remarks>
+    /// <remarks><c>RequireAuthorization</c> or <c>AllowAnonymous</c> says who sees the nodes and their figures. Every key, value and button
+    /// also needs <see cref="WriteOnceDashboardOptions.OperatorPolicy"/>. Without any of these, all pages open at <c>http://localhost</c>
+    /// in the environment <c>Development</c>, or with <see cref="WriteOnceDashboardOptions.TrustLocalhost"/>.</remarks>
     /// <param name="endpoints">The endpoints of a web application whose host is a silo with <c>UseWriteOnce</c>, a node or a guest.</param>
     /// <param name="pattern">The route of the first page. The others are below it. Default: <c>/cluster</c>.</param>
     /// <returns>All endpoints of the page, for conventions such as <c>RequireAuthorization</c>.</returns>

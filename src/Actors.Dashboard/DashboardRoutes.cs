@@ -15,21 +15,21 @@ namespace Actors.Dashboard;
 /// <summary>What answers at which address, and for whom.</summary>
 internal sealed class DashboardRoutes(RouteGroupBuilder group, Sources sources, WriteOnceDashboardOptions options)
 {
+    private readonly Visitors _visitors = new(sources.Services, options);
+
     public void Map()
     {
-        group.AddEndpointFilter(LocalOnly.FilterAsync);
+        group.AddEndpointFilter(_visitors.FilterAsync);
         group.MapGet(PageAddresses.Files + "{file}", DashboardFiles.Find);
 
         Get(PageAddresses.Cluster, ClusterAsync);
         Get(PageAddresses.Rounds, visit => ShowFiguresAsync<RoundsPage>(visit, sources.Status.GetAsync(), []));
-        Get(PageAddresses.Locks, visit => visit.ShowAsync<LocksPage>());
-        Get(PageAddresses.Schedules, visit => visit.ShowAsync<SchedulesPage>());
-        Get(PageAddresses.Streams, visit => visit.ShowAsync<StreamsPage>());
-        Get(PageAddresses.Registers, visit => visit.ShowAsync<RegistersPage>());
-        Get(PageAddresses.Logs, visit => visit.ShowAsync<LogsPage>());
-        Post(PageAddresses.Schedules, OperationRole.Controller, Steering.SteerAsync);
-        Post(PageAddresses.Streams, OperationRole.Controller, Steering.SteerAsync);
 
+        GetData(PageAddresses.Locks, visit => visit.ShowAsync<LocksPage>());
+        GetData(PageAddresses.Schedules, visit => visit.ShowAsync<SchedulesPage>());
+        GetData(PageAddresses.Streams, visit => visit.ShowAsync<StreamsPage>());
+        GetData(PageAddresses.Registers, visit => visit.ShowAsync<RegistersPage>());
+        GetData(PageAddresses.Logs, visit => visit.ShowAsync<LogsPage>());
         GetData(PageAddresses.Grains, visit => visit["prefix"] is null ? visit.ShowAsync<TypesPage>() : visit.ShowAsync<GrainsPage>());
         GetData(PageAddresses.State, visit => visit.ShowAsync<GrainStatePage>());
         GetData(PageAddresses.History, visit => visit.ShowAsync<HistoryPage>());
@@ -37,6 +37,9 @@ internal sealed class DashboardRoutes(RouteGroupBuilder group, Sources sources, 
         GetData(PageAddresses.Reminders, visit => visit.ShowAsync<RemindersPage>());
         GetData(PageAddresses.Map, visit => visit.ShowAsync<MapPage>());
         GetData(PageAddresses.Disk, visit => visit.ShowAsync<DiskPage>());
+
+        Post(PageAddresses.Schedules, OperationRole.Operator, Steering.SteerAsync);
+        Post(PageAddresses.Streams, OperationRole.Operator, Steering.SteerAsync);
         Post(PageAddresses.Grains, OperationRole.Operator, Steering.CountAsync);
         Post(PageAddresses.Disk, OperationRole.Operator, Steering.CountAsync);
         Post(PageAddresses.State, OperationRole.Editor, Editing.ChangeStateAsync);
@@ -47,6 +50,8 @@ internal sealed class DashboardRoutes(RouteGroupBuilder group, Sources sources, 
     {
         var status = sources.Status.GetAsync();
         var (feeds, _) = await sources.Feeds.GetAsync().WaitAsync(visit.Context.RequestAborted);
+        if (visit.WhyNoOperator is not null)
+            feeds = feeds?.Select(feed => feed with { States = "", Detail = null }).ToList();
         return await ShowFiguresAsync<ClusterPage>(visit, status, new() { [nameof(ClusterPage.Feeds)] = feeds });
     }
 
@@ -59,6 +64,8 @@ internal sealed class DashboardRoutes(RouteGroupBuilder group, Sources sources, 
         where TPage : FiguresPage
     {
         var (status, problem) = await asked.WaitAsync(visit.Context.RequestAborted);
+        if (status is not null && visit.WhyNoOperator is { } why)
+            status = WithoutData(status, why);
         (parameters[nameof(FiguresPage.Status)], parameters[nameof(FiguresPage.Problem)]) = (status, problem);
         return await sources.History.ShowAsync(
             sources.Services.GetRequiredService<IClusterFigures>(),
@@ -67,6 +74,33 @@ internal sealed class DashboardRoutes(RouteGroupBuilder group, Sources sources, 
             visit.Context.RequestAborted
         );
     }
+
+    /// <summary>Problems and background jobs name the keys of customers, and quote errors.</summary>
+    private static ClusterStatus WithoutData(ClusterStatus status, string why) =>
+        status with
+        {
+            Problems =
+            [
+                .. from problem in status.Problems
+                let isOfSilo = problem.Silos.Contains(problem.Subject) || status.Nodes.Any(node => node.Name == problem.Subject)
+                select problem with
+                {
+                    Subject = isOfSilo ? problem.Subject : "",
+                    Detail = "",
+                    Remedy = why,
+                },
+            ],
+            Nodes =
+            [
+                .. status.Nodes.Select(node =>
+                    node with
+                    {
+                        BackgroundJobs = null,
+                        Sync = node.Sync is { } sync ? sync with { Detail = null } : null,
+                    }
+                ),
+            ],
+        };
 
     private void Get(string part, Func<Visit, Task<IResult>> show) =>
         Map(HttpMethods.Get, part, visit => sources.HasStarted ? show(visit) : visit.ShowAsync<StartingPage>());
@@ -80,7 +114,7 @@ internal sealed class DashboardRoutes(RouteGroupBuilder group, Sources sources, 
         Map(HttpMethods.Post, part, async visit =>
         {
             var request = visit.Context.Request;
-            if ((WhyForeign(request) ?? WhyNot(visit, role)) is { } refusal)
+            if ((WhyForeign(request) ?? (role is OperationRole.Editor ? visit.WhyNoEditor : visit.WhyNoOperator)) is { } refusal)
                 return TypedResults.Text(refusal, statusCode: Status403Forbidden);
             if (!sources.HasStarted)
                 return TypedResults.Text("The silo has not started yet. Try again.", statusCode: Status503ServiceUnavailable);
@@ -108,16 +142,8 @@ internal sealed class DashboardRoutes(RouteGroupBuilder group, Sources sources, 
         group.MapMethods(part, [method], (Delegate)AnswerAsync);
 
         async Task<IResult> AnswerAsync(HttpContext context) =>
-            await answer(new(context, part, sources, await Operators.WhyNotAsync(context, options.OperatorPolicy), options));
+            await answer(new(context, part, sources, await _visitors.WhyNoOperatorAsync(context), options));
     }
-
-    private static string? WhyNot(Visit visit, OperationRole role) =>
-        role switch
-        {
-            OperationRole.Controller => LocalOnly.WhyNotSteer(visit.Context),
-            OperationRole.Operator => visit.WhyNoOperator,
-            _ => visit.WhyNoEditor,
-        };
 
     private static string? WhyForeign(HttpRequest request) =>
         request.IsOfForeignPage()

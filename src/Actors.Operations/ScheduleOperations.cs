@@ -12,7 +12,6 @@ internal static class ScheduleOperations
     /// <summary>The tool and the dashboard name the occurrence, so their retry cancels no second one.</summary>
     public static readonly Change<Occurrence> Cancel = new("POST schedules/{*name}/cancel")
     {
-        Role = OperationRole.Controller,
         Subject = asked =>
             $"cancel {(asked.Planned is { } at ? $"occurrence {at:u}" : "the oldest occurrence")} of schedule '{asked.Name}'",
         IsRetrySafe = true,
@@ -21,7 +20,6 @@ internal static class ScheduleOperations
     private static Change<Named> Control(string action, bool isRetrySafe) =>
         new($"POST schedules/{{*name}}/{action}")
         {
-            Role = OperationRole.Controller,
             Subject = schedule => $"{action} schedule '{schedule.Name}'",
             IsRetrySafe = isRetrySafe,
         };

@@ -13,7 +13,6 @@ internal static class StreamOperations
     private static Change<Failure> End(string action, bool isRetrySafe) =>
         new($"POST streams/{{provider}}/failures/{{id}}/{action}")
         {
-            Role = OperationRole.Controller,
             Subject = failure => $"{action} failed events {failure.Id} of stream provider '{failure.Provider}'",
             IsRetrySafe = isRetrySafe,
         };

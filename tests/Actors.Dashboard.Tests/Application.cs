@@ -27,6 +27,8 @@ public sealed class Application : IAsyncLifetime
 
     public string Url { get; } = $"http://127.0.0.1:{FreePorts.One()}";
 
+    internal string Environment { get; init; } = Environments.Production;
+
     internal MadeUpCluster Cluster { get; } = new();
 
     internal MemoryRegisters Registers { get; } = new();
@@ -49,7 +51,7 @@ public sealed class Application : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         Http = new HttpClient(new ResolvedLinks()) { BaseAddress = new Uri(Url) };
-        var builder = WebApplication.CreateBuilder();
+        var builder = WebApplication.CreateBuilder(new WebApplicationOptions { EnvironmentName = Environment });
         builder.Logging.ClearProviders().AddProvider(Log).AddFilter("Microsoft", LogLevel.Warning);
         builder.WebHost.UseUrls(Url);
         builder.Services.AddSingleton<IClusterFigures>(Cluster);
@@ -72,11 +74,14 @@ public sealed class Application : IAsyncLifetime
         _application.UseRouting();
         _application.UseAuthentication();
         _application.UseAuthorization();
-        _application.MapWriteOnceDashboard();
+        _application.MapWriteOnceDashboard("/cluster", o => o.TrustLocalhost = true);
+        _application.MapWriteOnceDashboard("/default");
+        _application.MapWriteOnceDashboard("/policy", o => o.OperatorPolicy = "operators");
+        _application.MapWriteOnceDashboard("/trusting", o => (o.TrustLocalhost, o.AllowEditing) = (true, true)).RequireAuthorization();
         _application.MapWriteOnceDashboard("/guarded").RequireAuthorization();
         _application.MapWriteOnceDashboard("/open").AllowAnonymous();
-        _application.MapWriteOnceDashboard("/editable", o => o.AllowEditing = true);
-        _application.MapWriteOnceDashboard("/backed-up", o => o.BackupDirectory = "missing-backups");
+        _application.MapWriteOnceDashboard("/editable", o => (o.TrustLocalhost, o.AllowEditing) = (true, true));
+        _application.MapWriteOnceDashboard("/backed-up", o => (o.TrustLocalhost, o.BackupDirectory) = (true, "missing-backups"));
         _application.MapWriteOnceDashboard("/named", o => (o.OperatorPolicy, o.AllowEditing) = ("operators", true)).AllowAnonymous();
         _application.MapWriteOnceDashboard("/misspelled", o => o.OperatorPolicy = "operator").AllowAnonymous();
         _application.MapGet("/login/{name}", (string name) =>

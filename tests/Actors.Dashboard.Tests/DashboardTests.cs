@@ -215,19 +215,26 @@ public sealed partial class DashboardTests(Application application)
         Assert.DoesNotContain("same id", page, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_log_without_a_quorum_tells_where_to_look()
+    {
+        application.Registers.Fault = RegisterFaults.NoQuorum.When(call => call.Key.Value.Contains("cut-off", StringComparison.Ordinal));
+        (await UntilAsync("/cluster/logs?name=cut-off", "see the cluster page")).Lacks("same id", "log/cut-off");
+    }
+
     [Theory]
-    [InlineData("")]
-    [InlineData("/rounds")]
-    [InlineData("/locks")]
-    [InlineData("/schedules")]
-    [InlineData("/streams")]
-    [InlineData("/registers?key=x")]
-    [InlineData("/logs?name=x")]
-    [InlineData("/files/dashboard.css")]
-    public async Task Authorization_covers_every_address(string part)
+    [InlineData("", HttpStatusCode.OK)]
+    [InlineData("/rounds", HttpStatusCode.OK)]
+    [InlineData("/locks", HttpStatusCode.Forbidden)]
+    [InlineData("/schedules", HttpStatusCode.Forbidden)]
+    [InlineData("/streams", HttpStatusCode.Forbidden)]
+    [InlineData("/registers?key=x", HttpStatusCode.Forbidden)]
+    [InlineData("/logs?name=x", HttpStatusCode.Forbidden)]
+    [InlineData("/files/dashboard.css", HttpStatusCode.OK)]
+    public async Task Authorization_covers_every_address(string part, HttpStatusCode ofStranger)
     {
         Assert.Equal(HttpStatusCode.Unauthorized, await StatusAsync($"/guarded{part}"));
-        Assert.Equal(HttpStatusCode.OK, await StatusAsync($"/open{part}", "foreign.example"));
+        Assert.Equal(ofStranger, await StatusAsync($"/open{part}", "foreign.example"));
         Assert.Equal(HttpStatusCode.OK, await StatusAsync($"/cluster{part}"));
         Assert.Equal(HttpStatusCode.Forbidden, await StatusAsync($"/cluster{part}", "foreign.example"));
         Assert.Equal(HttpStatusCode.Forbidden, await StatusAsync($"/cluster{part}", forwarded: true));

@@ -123,6 +123,17 @@ public sealed class EditingTests(Application application)
         Assert.Contains($"ada remove reminder 'a\n%41' of {_id.Grain}", Audited());
     }
 
+    [Fact]
+    public async Task The_reminders_of_a_grain_are_not_those_of_a_longer_key()
+    {
+        (_data.Reminders[($"{_id.Grain}", "own")], _data.Reminders[($"{_id.Grain}2", "other")]) = (true, true);
+        var (_, state) = await SendAsync(new(HttpMethod.Get, Address("/editable")));
+        var (_, page) = await SendAsync(new(HttpMethod.Get, state.All("href=\"([^\"]*/reminders\\?[^\"]*)\"").Single()));
+        Assert.Equal(["own"], page.All("data-reminder=\"([^\"]*)\""));
+        var removal = Form(page.All("<form action=\"([^\"]*)\"").Single(), ("grain", $"{_id.Grain}"), ("name", "own"));
+        (await SendAsync(removal)).Page.Says("is removed", "This grain has no reminder.").Lacks("data-reminder=");
+    }
+
     /// <summary>The character would reverse the rest of a message or a question.</summary>
     [Fact]
     public async Task A_stored_name_does_not_reorder_what_the_page_says()

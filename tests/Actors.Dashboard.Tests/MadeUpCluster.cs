@@ -23,6 +23,9 @@ internal sealed class MadeUpCluster : IClusterFigures, ISiloFigures, IClusterIns
     /// <summary>A node with this problem runs no silo, and tells the problem in the status.</summary>
     public const string LostDisk = "It has lost its disk.";
 
+    /// <summary>A problem of the application.</summary>
+    public ClusterProblem? Problem { get; set; }
+
     /// <summary>Nodes that have died after the status was made.</summary>
     public IReadOnlyList<string> JustDied { get; set; } = [];
 
@@ -97,6 +100,7 @@ internal sealed class MadeUpCluster : IClusterFigures, ISiloFigures, IClusterIns
                             Detail = node.Problem,
                             Remedy = node.Problem,
                         },
+                        .. Problem is null ? [] : new[] { Problem },
                     ],
                     Epoch = 7,
                     Format = 17,

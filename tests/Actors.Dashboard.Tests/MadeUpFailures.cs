@@ -11,8 +11,11 @@ internal sealed class MadeUpFailures : IClusterFailures
 
     public ConcurrentQueue<string> Asked { get; } = [];
 
+    /// <summary>While it is set, the list throws it.</summary>
+    public Exception? Outage { get; set; }
+
     public Task<FailureListing> ListAsync(string? provider, CancellationToken cancellationToken) =>
-        Task.FromResult(new FailureListing(All, HasProviders: true, Gap: null));
+        Outage is { } outage ? throw outage : Task.FromResult(new FailureListing(All, HasProviders: true, Gap: null));
 
     public Task<bool> EndAsync(string provider, long id, bool sendsAgain, CancellationToken cancellationToken)
     {

@@ -53,7 +53,7 @@ public sealed class SchedulesPageTests(Application application)
         Assert.Equal(2, page.Split("value=\"cancel\"").Length);
         Assert.DoesNotContain("<script>alert", page, StringComparison.Ordinal);
 
-        // Every caller may see this one, and only callers on this machine may press a button.
+        // Every caller may open this dashboard, and only operators may press a button.
         using var stranger = new HttpRequestMessage(HttpMethod.Get, "/open/schedules") { Headers = { Host = "foreign.example" } };
         using var answer = await application.Http.SendAsync(stranger, Token);
         Assert.DoesNotContain("value=\"run\"", await answer.Content.ReadAsStringAsync(Token), StringComparison.Ordinal);

@@ -45,7 +45,10 @@ public sealed class PastedCommandTests : DataTests
         Data.Put("cart/ada", "1", $"n{name}n");
         Data.Put("cart/ada", "2", "plain", "Archive");
         Assert.Equal(2, await Tool.RunAsync("state", "clear", "cart/ada"));
-        Assert.Equal(["--state", $"n{name}n", "--storage", "Default"], await Pasted.ArgumentsAsync(Tool.Error.Split("Archive")[1], "--state "));
+        Assert.Equal(
+            ["--state", $"n{name}n", "--storage", "Default"],
+            await Pasted.ArgumentsAsync(Tool.Error.Split("Archive")[1], "--state ")
+        );
         Assert.Equal(1, await Tool.RunAsync("state", "get", "cart/ada", "--state", $"N{name}n"));
         Assert.Equal(["--state", $"n{name}n"], await Pasted.ArgumentsAsync(Tool.Error, "--state "));
     }
@@ -85,7 +88,14 @@ public sealed class PastedCommandTests : DataTests
     public async Task A_line_of_progress_controls_no_terminal()
     {
         using var shown = new StringWriter();
-        var console = AnsiConsole.Create(new() { Out = new WatchedOutput(shown), Ansi = AnsiSupport.Yes, Interactive = InteractionSupport.Yes });
+        var console = AnsiConsole.Create(
+            new()
+            {
+                Out = new WatchedOutput(shown),
+                Ansi = AnsiSupport.Yes,
+                Interactive = InteractionSupport.Yes,
+            }
+        );
         await ProgressLine.ShowAsync(console, visible: true, "cart/a\u001b]0;title\a", _ => Task.CompletedTask);
         Assert.Contains(@"cart/a\u001b]0;title\u0007", shown.ToString(), StringComparison.Ordinal);
     }

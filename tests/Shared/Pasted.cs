@@ -9,17 +9,17 @@ internal static class Pasted
 {
     /// <summary>Keys that a shell would run, split or change.</summary>
     public static IReadOnlyList<string> OddKeys { get; } =
-        [
-            "a$(touch x)",
-            "acme|eu",
-            "o'neil",
-            "a';touch x;'`touch x`\"$HOME\\",
-            "two  spaces * ~ #!1 >x",
-            "a\ntouch x",
-            "\u001b[2J\t\r%s\\n",
-            "Köln\u00a0\u202e\u2019😀",
-            "long " + new string('x', 200) + " ;touch x",
-        ];
+    [
+        "a$(touch x)",
+        "acme|eu",
+        "o'neil",
+        "a';touch x;'`touch x`\"$HOME\\",
+        "two  spaces * ~ #!1 >x",
+        "a\ntouch x",
+        "\u001b[2J\t\r%s\\n",
+        "Köln\u00a0\u202e\u2019😀",
+        "long " + new string('x', 200) + " ;touch x",
+    ];
 
     /// <summary>The arguments of the one line that has a command: from its first words to the end of that line.</summary>
     public static async Task<string[]> ArgumentsAsync(string printed, string begin, string shell = "bash")

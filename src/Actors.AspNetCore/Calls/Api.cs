@@ -14,7 +14,7 @@ namespace Actors.AspNetCore.Calls;
 
 /// <summary>What the calls of one <c>MapWriteOnceApi</c> share: the roles, and the services of the application. It asks for these when a
 /// request needs them, because a silo has them only after its start.</summary>
-internal sealed class Api(IServiceProvider services, WriteOnceApiOptions options)
+internal sealed class Api(IServiceProvider services, WriteOnceApiOptions options, bool trustsLocalhost)
 {
     private static readonly KeySpace NoOwnedKeys = new();
 
@@ -22,12 +22,12 @@ internal sealed class Api(IServiceProvider services, WriteOnceApiOptions options
     private KeyValueMap? _map;
     private LockService? _locks;
 
-    public Role Reader { get; } = new(nameof(options.ReaderPolicy), options.ReaderPolicy, followsGroup: true);
+    public Role Reader { get; } = new(nameof(options.ReaderPolicy), options.ReaderPolicy, followsGroup: true, trustsLocalhost);
 
-    public Role Writer { get; } = new(nameof(options.WriterPolicy), options.WriterPolicy, followsGroup: true);
+    public Role Writer { get; } = new(nameof(options.WriterPolicy), options.WriterPolicy, followsGroup: true, trustsLocalhost);
 
     // A group often admits every user that has logged in.
-    public Role Operator { get; } = new(nameof(options.OperatorPolicy), options.OperatorPolicy, followsGroup: false);
+    public Role Operator { get; } = new(nameof(options.OperatorPolicy), options.OperatorPolicy, followsGroup: false, trustsLocalhost);
 
     public TimeProvider Time { get; } = services.GetService<TimeProvider>() ?? TimeProvider.System;
 

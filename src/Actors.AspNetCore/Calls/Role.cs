@@ -5,8 +5,6 @@ using Microsoft.AspNetCore.Authorization.Policy;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 
 namespace Actors.AspNetCore.Calls;
 
@@ -14,9 +12,16 @@ namespace Actors.AspNetCore.Calls;
 /// <param name="option">The option that names the policy.</param>
 /// <param name="policy">Its value.</param>
 /// <param name="followsGroup">Whether the authorization of the group is enough if there is no policy.</param>
-internal sealed partial class Role(string option, string? policy, bool followsGroup)
+/// <param name="trustsLocalhost">Whether callers on this machine count.</param>
+internal sealed class Role(string option, string? policy, bool followsGroup, bool trustsLocalhost)
 {
-    private bool _hasWarned;
+    public string Option => option;
+
+    /// <summary>Whether the role can have callers, whatever its group says.</summary>
+    public bool HasOwnCallers => policy is not null || trustsLocalhost;
+
+    /// <summary>Whether any caller can reach an endpoint of this role.</summary>
+    public bool HasCallers(EndpointMetadataCollection metadata) => HasOwnCallers || IsLeftToGroup(metadata);
 
     /// <summary>Lets only this role reach some endpoints.</summary>
     public TBuilder Guard<TBuilder>(TBuilder route)
@@ -28,51 +33,37 @@ internal sealed partial class Role(string option, string? policy, bool followsGr
     public async ValueTask RequireAsync(HttpContext context, EndpointMetadataCollection metadata)
     {
         // With AllowAnonymous on the group, ASP.NET Core skips every policy, also that of a role.
-        var isOpen = metadata.GetMetadata<IAllowAnonymous>() is not null;
-        var isChecked = policy is not null ? !isOpen : followsGroup && (isOpen || metadata.GetMetadata<IAuthorizeData>() is not null);
+        var isChecked = policy is not null ? metadata.GetMetadata<IAllowAnonymous>() is null : IsLeftToGroup(metadata);
         if (!isChecked && !await HasAsync(context))
             throw Refusal(context);
     }
 
-    /// <summary>Whether the policy admits the caller or, without one, whether the caller is on this machine. A page of another site is not,
-    /// even in a browser here, and whatever CORS allows it.</summary>
+    /// <summary>Whether the policy admits the caller or, without one, whether the caller is on this machine and that counts. A page of
+    /// another site is not, even in a browser here, and whatever CORS allows it.</summary>
     public async Task<bool> HasAsync(HttpContext context)
     {
         var services = context.RequestServices;
         if (policy is null)
-        {
-            if (!context.IsLocal() || context.Request.IsOfForeignPage())
-                return false;
-            if (
-                !_hasWarned
-                && !Interlocked.Exchange(ref _hasWarned, true)
-                && !services.GetRequiredService<IHostEnvironment>().IsDevelopment()
-            )
-                LogNoPolicy(services.GetRequiredService<ILoggerFactory>().CreateLogger("Actors.AspNetCore"), option);
-            return true;
-        }
+            return trustsLocalhost && context.IsLocal() && !context.Request.IsOfForeignPage();
         var demands = await services.GetRequiredService<IAuthorizationPolicyProvider>().GetPolicyAsync(policy)
             ?? throw new InvalidOperationException($"{option} is '{policy}', and the application has no such authorization policy.");
         var evaluator = services.GetRequiredService<IPolicyEvaluator>();
         return (await evaluator.AuthorizeAsync(demands, await evaluator.AuthenticateAsync(demands, context), context, context)).Succeeded;
     }
 
+    private bool IsLeftToGroup(EndpointMetadataCollection metadata) =>
+        followsGroup && (metadata.GetMetadata<IAllowAnonymous>() is not null || metadata.GetMetadata<IAuthorizeData>() is not null);
+
     private ProblemException Refusal(HttpContext context)
     {
         if (policy is not null)
             return ProblemException.Forbidden($"This call needs the authorization policy in {option}.");
         var advice =
-            $"This call has no authorization, so it answers only at localhost, on the machine of the application. Set {option} in "
+            "This call has no authorization, so it answers only at localhost, and outside the environment Development only with "
+            + $"TrustLocalhost. Set {option} in "
             + (followsGroup ? "MapWriteOnceApi, or add RequireAuthorization(...) or AllowAnonymous() to it." : "MapWriteOnceApi.");
-        return context.IsLocal()
+        return trustsLocalhost && context.IsLocal()
             ? new(StatusCodes.Status403Forbidden, ProblemTypes.ForeignPage, "Cross-origin request refused", advice)
             : ProblemException.Forbidden(advice);
     }
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "MapWriteOnceApi has no {Option}, and has admitted a caller because it is on this machine. A proxy on this machine that "
-            + "adds no X-Forwarded-For looks the same: behind one, set the policy."
-    )]
-    private static partial void LogNoPolicy(ILogger logger, string option);
 }

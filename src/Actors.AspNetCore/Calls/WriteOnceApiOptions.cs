@@ -8,8 +8,8 @@ namespace Actors.AspNetCore;
 public sealed class WriteOnceApiOptions
 {
     /// <summary>The authorization policy for callers that read registers, the map, locks and the status of the cluster. Default: null, the
-    /// callers that <c>RequireAuthorization</c> or <c>AllowAnonymous</c> on the group admits; without these, callers on this
-    /// machine.</summary>
+    /// callers that <c>RequireAuthorization</c> or <c>AllowAnonymous</c> on the group admits; without these, see
+    /// <see cref="TrustLocalhost"/>.</summary>
     public string? ReaderPolicy { get; set; }
 
     /// <summary>The authorization policy for callers that propose values, change the map and use locks. Default: null, as for
@@ -17,8 +17,12 @@ public sealed class WriteOnceApiOptions
     public string? WriterPolicy { get; set; }
 
     /// <summary>The authorization policy for callers that change the nodes, make and restore backups, and read reserved keys. Default:
-    /// null, only callers on this machine, whatever the group admits.</summary>
+    /// null, see <see cref="TrustLocalhost"/>, whatever the group admits.</summary>
     public string? OperatorPolicy { get; set; }
+
+    /// <summary>Whether callers at <c>localhost</c> have each role without authorization, also outside the environment <c>Development</c>.
+    /// Set it only if no proxy on this machine forwards requests to the application. Default: false.</summary>
+    public bool TrustLocalhost { get; set; }
 
     /// <summary>Gets the request and each key that a writer is about to change: of a register, of the map, or the name of a lock. Returns
     /// the reason for a 403 response, or null to allow the change. Default: null, writers may change any key.</summary>

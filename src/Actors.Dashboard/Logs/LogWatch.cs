@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Actors.Dashboard.Values;
 using Actors.Log;
 
 namespace Actors.Dashboard.Logs;
@@ -14,7 +15,7 @@ internal sealed class LogWatch : IAsyncDisposable
     public LogWatch(IRegisters registers, string name, TimeProvider time)
     {
         _log = registers.Log<JsonElement>(name, time: time);
-        Tail = new LogTail<JsonElement>(LogSlots.KeptMax, time, OnChanged);
+        Tail = new LogTail<JsonElement>(LogSlots.KeptMax, time, OnChanged) { Words = failure => FailureText.Of(failure) };
         _following = Tail.FollowAsync(_log.LengthAsync, _log.TailAsync, _over.Token);
     }
 

@@ -1,7 +1,5 @@
 using System.Globalization;
 using Actors.Dashboard.Visits;
-using Actors.GrainState.Versions;
-using Actors.Operations;
 using Microsoft.AspNetCore.Components;
 
 namespace Actors.Dashboard.Pages;
@@ -39,10 +37,4 @@ public abstract class DashboardPage : ComponentBase
     /// <summary>A time as the pages show it, in UTC; empty for null.</summary>
     private protected static string TimeOf(DateTimeOffset? time) =>
         string.Create(CultureInfo.InvariantCulture, $"{time?.UtcDateTime:yyyy-MM-dd HH:mm:ss}");
-
-    /// <summary>Why a log is closed to this visitor; null if it is not. The logs of single grains hold their states and journals.</summary>
-    private protected string? WhyClosed(string log) =>
-        UsageKey.Families.Append(GrainLogNames.States).Any(family => log.StartsWith(family, StringComparison.Ordinal))
-            ? Visit.WhyNoOperator
-            : null;
 }

@@ -1,5 +1,6 @@
 using Actors.Dashboard.Cluster;
 using Actors.Dashboard.Logs;
+using Actors.Dashboard.Values;
 using Actors.Infrastructure;
 using Actors.Operations;
 using Actors.Server.Background;
@@ -11,7 +12,6 @@ using Actors.Server.Singletons;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Orleans.Runtime.Messaging;
 
 namespace Actors.Dashboard.Visits;
 
@@ -26,8 +26,6 @@ internal sealed class Sources
 
     /// <summary>How long a page waits for a read of millions of rows.</summary>
     public static readonly TimeSpan ScanTimeout = TimeSpan.FromSeconds(90);
-
-    private const string Advice = "This silo may have no quorum: see the cluster page.";
 
     private readonly IHostApplicationLifetime _application;
 
@@ -90,7 +88,7 @@ internal sealed class Sources
         Func<CancellationToken, Task<T>> ask,
         TimeSpan timeout,
         CancellationToken aborted,
-        string advice = Advice
+        string advice = FailureText.Advice
     )
     {
         using var late = new CancellationTokenSource(timeout, Time);
@@ -108,17 +106,10 @@ internal sealed class Sources
                 exception,
                 mayBeInput: exception is ArgumentException or NotSupportedException
             );
-            return (
-                default,
-                exception switch
-                {
-                    _ when late.IsCancellationRequested => $"No answer came within {timeout.TotalSeconds:0} s. {advice}",
-                    RegisterException unsure => unsure.Advising(Advice),
-                    OrleansMessageRejectionException or ConnectionFailedException => $"A silo does not answer. {advice}",
-                    ArgumentException { ParamName: { } name } => exception.Message.Replace($" (Parameter '{name}')", ""),
-                    _ => exception.Message,
-                }
-            );
+            var problem = late.IsCancellationRequested
+                ? $"No answer came within {timeout.TotalSeconds:0} s. {advice}"
+                : FailureText.Of(exception, advice);
+            return (default, problem);
         }
     }
 

@@ -47,15 +47,13 @@ public sealed class Visit
 
     internal ISiloData Data => Services.GetRequiredService<ISiloData>();
 
-    /// <summary>Why the visitor may not see the application's data; null if it may.</summary>
+    /// <summary>Why the visitor may not see the application's data or press a button; null if it may.</summary>
     internal string? WhyNoOperator { get; }
 
     /// <summary>Why the visitor may not change the application's data; null if it may.</summary>
     internal string? WhyNoEditor => WhyNoOperator ?? (_options.AllowEditing ? null : EditingIsOff);
 
     internal string? BackupDirectory => _options.BackupDirectory is { Length: > 0 } directory ? directory : null;
-
-    internal bool MaySteer => LocalOnly.MaySteer(Context);
 
     /// <summary>A field of the query; null if it is absent.</summary>
     internal string? this[string field] => Context.Request.Query[field] is [var first, ..] ? first : null;

@@ -34,17 +34,19 @@ internal static class NodeHttp
         application.MapWriteOnceRollout();
         application.MapMetricsExport();
         application.MapGet("/", () => TypedResults.LocalRedirect(Dashboard)).AllowAnonymous();
-        // Without a policy, the packages admit as operators only callers on this machine.
+        // Without TLS, the callers on this machine are operators, as they are at the operator port.
         var operators = settings.HasTls ? nameof(CallerRole.Operator) : null;
         var dashboard = application.MapWriteOnceDashboard(Dashboard, page =>
-            (page.OperatorPolicy, page.BackupDirectory) = (operators, settings.Backups)
+            (page.OperatorPolicy, page.TrustLocalhost, page.BackupDirectory) = (operators, !settings.HasTls, settings.Backups)
         );
         if (operators is not null)
             dashboard.RequireAuthorization(operators);
         if (settings.Api)
             application.MapWriteOnceApi("", api =>
-                (api.ReaderPolicy, api.WriterPolicy, api.OperatorPolicy) = (nameof(CallerRole.Reader), nameof(CallerRole.Writer), operators)
-            );
+            {
+                (api.ReaderPolicy, api.WriterPolicy) = (nameof(CallerRole.Reader), nameof(CallerRole.Writer));
+                (api.OperatorPolicy, api.TrustLocalhost) = (operators, !settings.HasTls);
+            });
     }
 
     /// <summary>Checks where HTTP listens, whichever setting has said so. With TLS, an http:// address answers only probes.</summary>

@@ -146,10 +146,7 @@ internal enum OperationRole
     /// <summary>Sees the status of the cluster.</summary>
     Reader,
 
-    /// <summary>Controls schedules and failed events.</summary>
-    Controller,
-
-    /// <summary>Reads the application's data, changes the nodes, and makes backups.</summary>
+    /// <summary>Reads the application's data, controls schedules and failed events, changes the nodes, and makes backups.</summary>
     Operator,
 
     /// <summary>Changes the application's data.</summary>

@@ -13,7 +13,10 @@ internal static class SharedStatus
             [
                 .. status.Problems.Select(problem =>
                     Quoting.Any(kind => problem.Name.StartsWith(kind, StringComparison.Ordinal))
-                        ? problem with { Detail = "Left out, because it may quote the application's data. 'actors status' has it." }
+                        ? problem with
+                        {
+                            Detail = "Left out, because it may quote the application's data. 'actors status' has it.",
+                        }
                         : problem
                 ),
             ],

@@ -1,5 +1,7 @@
 using System.Net;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 
 namespace Actors.Server.Operator;
 
@@ -9,6 +11,12 @@ internal static class LocalCaller
     /// <summary>How the headers of proxies begin. ASP.NET Core renames those that it has applied to <c>X-Original-…</c>: then the address
     /// of the connection is only what a caller claims.</summary>
     private static readonly string[] ProxyHeaders = ["Forwarded", "Via", "X-Forwarded", "X-Original-", "X-Real-IP", "X-Envoy-"];
+
+    /// <summary>Whether it counts that a caller is local. A proxy on this machine that adds no header makes every caller look so.</summary>
+    /// <param name="services">Those of the application.</param>
+    /// <param name="isTrusted">Whether the application says that it has no such proxy.</param>
+    public static bool Counts(IServiceProvider services, bool isTrusted) =>
+        isTrusted || services.GetRequiredService<IHostEnvironment>().IsDevelopment();
 
     /// <summary>A proxy on this machine calls for others, and a foreign name that leads here belongs to a foreign page.</summary>
     public static bool IsLocal(this HttpContext context) =>

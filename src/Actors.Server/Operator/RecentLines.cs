@@ -49,8 +49,11 @@ internal sealed partial class RecentLines([OwnClock] TimeProvider time) : ILogge
             ["Actors", "GrainState" or "Log" or "Journaling" or "Scheduling" or "Streaming" or "Feeds", _, ..]
             or ["Actors", "Server", "Feeds" or "Leaving" or "Singletons" or "Reminders" or "Settings" or "Data" or "GrainState", ..] =>
                 new Category(categoryName, Kept.Template, this),
-            ["Actors", "Server" or "Runtime" or "Storage" or "ClusterClient" or "Node" or "Providers" or "Settings", _, ..] =>
-                new Category(categoryName, Kept.Text, this),
+            ["Actors", "Server" or "Runtime" or "Storage" or "ClusterClient" or "Node" or "Providers" or "Settings", _, ..] => new Category(
+                categoryName,
+                Kept.Text,
+                this
+            ),
             ["Orleans", ..] => new Category(categoryName, Kept.Event, this),
             _ => NullLogger.Instance,
         };
@@ -68,14 +71,15 @@ internal sealed partial class RecentLines([OwnClock] TimeProvider time) : ILogge
     private static string TemplateOf(object? state)
     {
         var arguments = (state as IEnumerable<KeyValuePair<string, object?>> ?? []).ToLookup(each => each.Key, each => each.Value);
-        return Placeholder().Replace($"{arguments["{OriginalFormat}"].FirstOrDefault()}", found =>
-            (found.Groups[1].Value, arguments[found.Groups[1].Value].FirstOrDefault()) switch
-            {
-                (_, (int or long or double or TimeSpan or DateTime or DateTimeOffset) and var value) => $"{value}",
-                ("Node" or "Silo" or "Feed" or "Schedule" or "Provider" or "Queue", var name) => $"{name}",
-                _ => found.Value,
-            }
-        );
+        return Placeholder()
+            .Replace($"{arguments["{OriginalFormat}"].FirstOrDefault()}", found =>
+                (found.Groups[1].Value, arguments[found.Groups[1].Value].FirstOrDefault()) switch
+                {
+                    (_, (int or long or double or TimeSpan or DateTime or DateTimeOffset) and var value) => $"{value}",
+                    ("Node" or "Silo" or "Feed" or "Schedule" or "Provider" or "Queue", var name) => $"{name}",
+                    _ => found.Value,
+                }
+            );
     }
 
     /// <summary>A line with the types and stacks of its exceptions. Their messages stay only if they come from below the application's

@@ -11,7 +11,12 @@ internal static class StatusTable
     /// <param name="decisions">The decisions in a second, by the names of the nodes; null if they are not known.</param>
     /// <param name="now">For the age of the last backup.</param>
     /// <param name="isRedrawn">Whether it is drawn anew in its place.</param>
-    public static IRenderable Of(ClusterStatus status, IReadOnlyDictionary<string, double>? decisions, DateTimeOffset now, bool isRedrawn = false)
+    public static IRenderable Of(
+        ClusterStatus status,
+        IReadOnlyDictionary<string, double>? decisions,
+        DateTimeOffset now,
+        bool isRedrawn = false
+    )
     {
         var lines = new List<IRenderable>
         {

@@ -25,6 +25,8 @@ public class Application : IAsyncLifetime
 
     internal LogLines Log { get; } = new();
 
+    internal IServiceProvider Services => _application!.Services;
+
     public virtual async ValueTask InitializeAsync()
     {
         var builder = WebApplication.CreateBuilder(new WebApplicationOptions { EnvironmentName = "Production" });
@@ -44,8 +46,8 @@ public class Application : IAsyncLifetime
         app.UseAuthentication();
         app.UseAuthorization();
         app.MapOpenApi();
-        app.MapWriteOnceApi();
-        app.MapGroup("/kv/{tenant}").MapWriteOnceApi("/registers");
+        app.MapWriteOnceApi(configure: api => api.TrustLocalhost = true);
+        app.MapGroup("/kv/{tenant}").MapWriteOnceApi("/registers", api => api.TrustLocalhost = true);
         app.MapWriteOnceApi("/group").RequireAuthorization();
         app.MapWriteOnceApi("/open").AllowAnonymous();
         app.MapWriteOnceApi("/public", api => api.WriterPolicy = "writer").AllowAnonymous();

@@ -60,9 +60,8 @@ public sealed class EntranceTests(OperatedApplication application)
         }
         if (ButtonOf(operation, request) is var (page, form))
         {
-            await ForbiddenAsync(() => ada.PostAsync($"/open/{page}", new FormUrlEncodedContent(form)));
-            if (operation.Role >= OperationRole.Operator)
-                await ForbiddenAsync(() => eve.PostAsync($"/page/{page}", new FormUrlEncodedContent(form)));
+            await ForbiddenAsync(() => eve.PostAsync($"/open/{page}", new FormUrlEncodedContent(form)));
+            await ForbiddenAsync(() => eve.PostAsync($"/page/{page}", new FormUrlEncodedContent(form)));
             await AuditedAsync(() => ada.PostAsync($"/page/{page}", new FormUrlEncodedContent(form)));
         }
 

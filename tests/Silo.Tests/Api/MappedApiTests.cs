@@ -1,5 +1,9 @@
 using Actors.Protocol.Register;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 
 namespace Actors.Silo.Tests;
 
@@ -30,7 +34,63 @@ public sealed class MappedApiTests(Application application) : IClassFixture<Appl
             Assert.Contains("Policy in MapWriteOnceApi", answer, StringComparison.Ordinal);
         }
         Assert.Equal(404, (await SendAsync("GET /api/registers/closed")).Status);
-        Assert.Contains(application.Log.All, line => line.Text.Contains("has no ReaderPolicy", StringComparison.Ordinal));
+    }
+
+    /// <summary>The caller is on this machine, as behind a proxy that adds no header.</summary>
+    [Theory]
+    [InlineData("/roles/")]
+    [InlineData("/group/cluster/")]
+    [InlineData("/open/cluster/")]
+    public async Task A_customer_who_is_logged_in_gets_no_call_of_another_role(string root)
+    {
+        var calls = (
+            from endpoint in application.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
+            where endpoint.RoutePattern.RawText!.StartsWith(root, StringComparison.Ordinal)
+            from method in endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods ?? []
+            select $"{method} {System.Text.RegularExpressions.Regex.Replace(endpoint.RoutePattern.RawText!, "{.*?}", "1")}"
+        ).ToList();
+        Assert.True(calls.Count > 10);
+        foreach (var call in calls)
+        {
+            var (status, answer) = await SendAsync(call, "", "Role: customer");
+            Assert.True(status == 403, $"{call}: {answer}");
+        }
+    }
+
+    [Theory]
+    [InlineData("Production", "", "MapWriteOnceApi(\"/api\", api => api.TrustLocalhost = true)", null)]
+    [InlineData("Staging", "in a group", "TrustLocalhost = true", null)]
+    [InlineData("Production", "in an open group", null, "OperatorPolicy")]
+    [InlineData("Production", "trusting", null, null)]
+    [InlineData("Development", "", null, null)]
+    public async Task An_api_that_would_admit_no_caller_fails_the_start(string environment, string how, string? refusal, string? warning)
+    {
+        var (builder, log) = (WebApplication.CreateBuilder(new WebApplicationOptions { EnvironmentName = environment }), new LogLines());
+        builder.Logging.ClearProviders().AddProvider(log);
+        builder.WebHost.UseUrls("http://127.0.0.1:0");
+        builder.Services.AddSingleton<IRegisters>(new MemoryRegisters());
+        await using var app = builder.Build();
+        app.MapGet("/before", () => "");
+        var group = app.MapGroup("");
+        (how.EndsWith("group", StringComparison.Ordinal) ? group : (IEndpointRouteBuilder)app).MapWriteOnceApi("/api", api =>
+            api.TrustLocalhost = how == "trusting"
+        );
+        if (how == "in an open group")
+            group.AllowAnonymous();
+
+        var failure = await Record.ExceptionAsync(() => app.StartAsync());
+
+        if (refusal is not null)
+        {
+            Assert.Contains(refusal, failure?.Message, StringComparison.Ordinal);
+            return;
+        }
+        Assert.Null(failure);
+        Assert.Equal(404, (await RawRequest.SendAsync(new Uri(app.Urls.First()), ["GET /api/registers/a HTTP/1.1"], "")).Status);
+        var warnings = log.All.Where(line => line.Category == "Actors.AspNetCore").Select(line => line.Text).ToList();
+        Assert.Equal(warning is null ? 0 : 1, warnings.Count);
+        Assert.All(warnings, text => Assert.Contains(warning!, text, StringComparison.Ordinal));
+        await app.StopAsync();
     }
 
     /// <summary>An admitted operator gets 404, because this application is no silo.</summary>

@@ -52,7 +52,7 @@ if (settings.GetValue<double?>("ConversionRate") is { } rate)
 
 var app = builder.Build();
 app.MapBank();
-app.MapWriteOnceApi("/api");
+app.MapWriteOnceApi("/api", api => api.TrustLocalhost = true);
 app.MapHealthChecks("/health/ready", new() { Predicate = check => check.Name == "node" });
 
 var branch = app.MapGroup("/branch");
