@@ -78,7 +78,7 @@ internal sealed record KeptGrains(long Count, IReadOnlyList<string> Ids)
 /// <summary>The part of one node in a compaction.</summary>
 /// <param name="Name">The node.</param>
 /// <param name="State">How far it is.</param>
-/// <param name="Detail">What it does, or why it is not done.</param>
+/// <param name="Detail">What it does, why it is not done, or for which readers it has waited in vain.</param>
 /// <param name="BytesBefore">The size of its store at the beginning; null if that is not known.</param>
 /// <param name="BytesAfter">The same at the end.</param>
 internal sealed record NodeCompaction(

@@ -1,10 +1,10 @@
 using System.Text;
 using Actors.Server.Clustering;
 using Actors.Server.Hosting;
+using Actors.Server.Sweeps;
 using Actors.Storage.RocksDb;
 using Actors.Tool.Tests;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 using Orleans.Streams;
 using Orleans.Streams.Core;
@@ -53,7 +53,7 @@ public sealed class ErasedCustomerTests : IAsyncDisposable
         await ExpectAsync(0, $"erase buyer/{Bob} --key {Ada} --yes");
         Assert.EndsWith("erased: 5 states, 2 reminders and 4 subscriptions of 3 grains\n", _tool.Output, StringComparison.Ordinal);
         Assert.DoesNotContain("stays:", _tool.Error, StringComparison.Ordinal);
-        await CompactAsync();
+        await ExpectAsync(0, "compact");
 
         Assert.Matches("\nkept: events of stream provider 'kept', until [^\n]+\n$", _tool.Error);
         Assert.Single(_tool.Error.Split('\n'), line => line.StartsWith("kept:", StringComparison.Ordinal));
@@ -73,7 +73,7 @@ public sealed class ErasedCustomerTests : IAsyncDisposable
         await ExpectAsync(1, $"erase buyer/{Eve} --yes");
         Assert.Contains("left: The subscriptions in 'PubSubStore' are not searched", _tool.Error, StringComparison.Ordinal);
         Assert.EndsWith("erased: 2 states, 1 reminder and 0 subscriptions of 1 grain\n", _tool.Output, StringComparison.Ordinal);
-        await CompactAsync();
+        await ExpectAsync(0, "compact");
         Assert.Contains("kept: events of stream provider 'events'. Only a running silo", _tool.Error, StringComparison.Ordinal);
         Assert.Empty(await FindAsync(Ada));
     }
@@ -95,9 +95,8 @@ public sealed class ErasedCustomerTests : IAsyncDisposable
                 .AddWriteOnceStreams(BuyerGrain.Provider, o => o.Queues = 2)
                 .AddWriteOnceStreams(Kept, o => (o.Queues, o.Retention) = (1, TimeSpan.FromHours(1)))
         );
-        // The sweep leaves overwritten versions for that long. The running proposers keep their own timeout.
         foreach (var node in _nodes.Nodes.Keys)
-            _nodes.Services(node).GetRequiredService<IOptions<WriteOnceOptions>>().Value.OperationTimeout = TimeSpan.FromSeconds(2);
+            _nodes.Services(node).GetRequiredService<Sweeper>().Grace = TimeSpan.FromSeconds(2);
         _tool.Options = ["--connect-timeout", "60", "--timeout", "60", "--node", _nodes.Nodes["n2"]];
     }
 
@@ -118,10 +117,6 @@ public sealed class ErasedCustomerTests : IAsyncDisposable
 
     private async Task ExpectAsync(int exitCode, string command) =>
         Assert.True(await _tool.RunAsync(command.Split(' ')) == exitCode, $"{command}: {_tool.Output}{_tool.Error}");
-
-    /// <summary>On a busy machine, a node may miss a sweep. The answer says so, and the operator asks again.</summary>
-    private Task CompactAsync() =>
-        Eventually.IsAsync(() => $"the compaction succeeds: {_tool.Error}", async () => await _tool.RunAsync("compact") == 0);
 
     private async Task<string[]> FindAsync(params string[] texts)
     {

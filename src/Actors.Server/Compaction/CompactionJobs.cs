@@ -40,6 +40,7 @@ internal sealed class CompactionJobs(RegisterHost node, Compactor compactor)
         await Detached.FromCaller();
         var before = compactor.SizeBytes;
         var problem = await compactor.CompactAsync();
-        return new(node.Name, problem is null ? CompactionState.Done : CompactionState.Failed, problem, before, compactor.SizeBytes);
+        var state = problem is null ? CompactionState.Done : CompactionState.Failed;
+        return new(node.Name, state, problem ?? compactor.Overtaken, before, compactor.SizeBytes);
     }
 }

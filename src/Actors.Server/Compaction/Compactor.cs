@@ -46,6 +46,9 @@ internal sealed partial class Compactor(
     /// <inheritdoc cref="StoreCompaction.Doing"/>
     public string? Doing => notes?.Doing ?? store.Files?.Compaction.Doing;
 
+    /// <inheritdoc cref="NoteErasure.Overtaken"/>
+    public string? Overtaken => notes?.Overtaken;
+
     /// <inheritdoc/>
     public long? SizeBytes => store.Files?.SizeBytes;
 

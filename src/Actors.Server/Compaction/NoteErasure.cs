@@ -11,25 +11,35 @@ internal sealed class NoteErasure(IServiceProvider services, [OwnClock] TimeProv
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
-    private volatile string? _doing;
+    private volatile string? _doing,
+        _overtaken;
 
     /// <summary>What it waits for; null if nothing.</summary>
     public string? Doing => _doing;
+
+    /// <summary>Names the readers for which the last run has waited in vain; null if there were none.</summary>
+    public string? Overtaken => _overtaken;
 
     /// <param name="timeout">How long readers get to pass the last purge. One that does not must read everything again.</param>
     /// <exception cref="Protocol.Node.StoreException">Some of them may be left.</exception>
     public async Task RunAsync(TimeSpan timeout, CancellationToken cancellationToken)
     {
         var (node, began) = (services.GetRequiredService<RegisterHost>().Node, time.GetTimestamp());
+        _overtaken = null;
         // A store that does not vote can still be compacted.
         if (node.Inspect(NodeKeys.OwnChanges).Chosen is null)
             return;
         var upto = await node.AskAcceptorsAsync(acceptors => acceptors.OpenNotes().LastPurge);
         try
         {
-            while (await FindLateAsync(node, upto) is { } reader && timeout - time.GetElapsedTime(began) is { Ticks: > 0 } left)
+            while (await FindLateAsync(node, upto) is [_, ..] readers)
             {
-                _doing = $"waits up to {left.TotalSeconds:N0} s until {reader} has read which states are gone";
+                if (timeout - time.GetElapsedTime(began) is not { Ticks: > 0 } left)
+                {
+                    _overtaken = $"It has waited in vain for {readers}. A follower then takes a full backup, and a feed runs a backfill.";
+                    break;
+                }
+                _doing = $"waits up to {left.TotalSeconds:N0} s for {readers}, which may be stopped, to read which states are gone";
                 await Task.Delay(Pause, time, cancellationToken);
             }
         }
@@ -41,8 +51,22 @@ internal sealed class NoteErasure(IServiceProvider services, [OwnClock] TimeProv
             cancellationToken.ThrowIfCancellationRequested();
     }
 
-    private static Task<string?> FindLateAsync(PaxosNode node, long upto) =>
-        node.AskAcceptorsAsync<string?>(acceptors =>
-            acceptors.OpenNotes().Readers.FirstOrDefault(reader => reader.Value.Number < upto).Key
+    /// <summary>The readers that have not passed a note, for people; empty if there are none.</summary>
+    private static Task<string> FindLateAsync(PaxosNode node, long upto) =>
+        node.AskAcceptorsAsync(acceptors =>
+            string.Join(
+                " and ",
+                from reader in acceptors.OpenNotes().Readers
+                where reader.Value.Number < upto
+                select NameOf(reader.Key)
+            )
         );
+
+    private static string NameOf(string reader) =>
+        reader.Split('/', 2) switch
+        {
+            ["backup", _] => "the follower of a continuous backup ('actors backup --follow')",
+            ["feed", var feed] => $"the feed '{feed}'",
+            _ => reader,
+        };
 }

@@ -76,6 +76,32 @@ internal sealed class QuorumRanges(
         }
     }
 
+    /// <summary>Asks one node whose answer has come too late for a page, and waits longer. A node that votes is asked repeatedly: its silo
+    /// may just be joining.</summary>
+    /// <returns>Null if the node is down, or does not answer in that time either.</returns>
+    public async Task<NodeRange?> AskAgainAsync(
+        PaxosNode node,
+        string name,
+        RangeRequest request,
+        ClusterLayout layout,
+        CancellationToken cancellationToken
+    )
+    {
+        var started = time.GetTimestamp();
+        while (true)
+        {
+            var reply = await NodeCalls
+                .AskAsync(name, _ => ReadAtAsync(node, name, request, layout), PeerClient.AnswerMax, time, cancellationToken)
+                .ConfigureAwait(false);
+            if (reply.Failure is null)
+                return reply.Value;
+            var isLate = time.GetElapsedTime(started) >= PeerClient.AnswerMax;
+            if (isLate || layout != node.Layout || !await node.VotesAsync(name).ConfigureAwait(false))
+                return null;
+            await Task.Delay(Pause, time, cancellationToken).ConfigureAwait(false);
+        }
+    }
+
     private async Task<NodeRange> ReadAtAsync(PaxosNode node, string name, RangeRequest request, ClusterLayout layout)
     {
         if (name == node.Name)

@@ -4,6 +4,7 @@ using Actors.Operations;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Clustering;
+using Actors.Server.Compaction;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
 using Actors.Server.Sweeps;
@@ -40,8 +41,7 @@ public sealed class ErasureTests : IAsyncDisposable
     public async Task What_is_cleared_or_overwritten_while_a_node_is_down_leaves_every_file_and_new_backups()
     {
         await _nodes.StartAsync(Build);
-        // The sweep leaves overwritten versions for that long. The running proposer keeps its own timeout.
-        _nodes.Services("n2").GetRequiredService<IOptions<WriteOnceOptions>>().Value.OperationTimeout = TimeSpan.FromMilliseconds(100);
+        _nodes.Services("n2").GetRequiredService<Sweeper>().Grace = TimeSpan.FromMilliseconds(100);
         (string Key, string Value)[] cleared =
         [
             ("ada-the-customer", "a-small-secret"),
@@ -67,7 +67,7 @@ public sealed class ErasureTests : IAsyncDisposable
         foreach (var (key, _) in cleared)
             await ChangeAsync(key, null);
         await ChangeAsync("stays", Kept);
-        var status = await CompactUntilAsync(CompactionState.Done, CompactionState.Done, CompactionState.Down);
+        var status = await CompactAsync(CompactionState.Done, CompactionState.Done, CompactionState.Down);
         Assert.Matches(@"^The node does not answer \(.+\)\.$", status.Nodes[2].Detail);
         Assert.Empty(FindOn("n1", values).Concat(FindOn("n2", values)));
         Assert.Equal(values, FindOn("n3", values));
@@ -76,7 +76,7 @@ public sealed class ErasureTests : IAsyncDisposable
         await _nodes.StartAsync("n3", Build("n3"));
         await Eventually.IsAsync("n3 votes", async () => (await Operator.GetStatusAsync(Token)).Nodes.All(node => node.Votes));
         Assert.Equal(Kept, Assert.Single(await FindInBackupAsync([.. values, Kept])));
-        await CompactUntilAsync(CompactionState.Done, CompactionState.Done, CompactionState.Done);
+        await CompactAsync(CompactionState.Done, CompactionState.Done, CompactionState.Done);
         Assert.All(_nodes.Nodes.Keys, node => Assert.Empty(FindOn(node, all)));
         Assert.Equal(Kept, Assert.Single(await FindInBackupAsync([.. all, Kept])));
         Assert.NotEmpty(FindOn("n1", [Kept]));
@@ -87,7 +87,7 @@ public sealed class ErasureTests : IAsyncDisposable
     public async Task The_lone_vote_and_the_parts_of_a_failed_first_write_are_erased(int parts, bool wasCleared)
     {
         await _nodes.StartAsync(Build);
-        _nodes.Services("n2").GetRequiredService<IOptions<WriteOnceOptions>>().Value.OperationTimeout = TimeSpan.FromMilliseconds(100);
+        _nodes.Services("n2").GetRequiredService<Sweeper>().Grace = TimeSpan.FromMilliseconds(100);
         var (log, secret) = (GrainLogNames.Of(Ada), "a-lone-secret"u8.ToArray());
         var value = parts == 0 ? StateRecord.Whole(secret)! : StateRecord.Part(version: wasCleared ? 0 : -1, secret);
         RegisterValue[] decided = [.. Enumerable.Repeat(StateRecord.Cleared, wasCleared ? 1 : 0), .. Enumerable.Repeat(value, parts)];
@@ -111,7 +111,7 @@ public sealed class ErasureTests : IAsyncDisposable
     public async Task A_compaction_that_completes_a_failed_write_is_no_success()
     {
         await _nodes.StartAsync(Build);
-        _nodes.Services("n2").GetRequiredService<IOptions<WriteOnceOptions>>().Value.OperationTimeout = TimeSpan.FromMilliseconds(100);
+        _nodes.Services("n2").GetRequiredService<Sweeper>().Grace = TimeSpan.FromMilliseconds(100);
         // A vote of a classic round beats the tombstone's fast votes.
         await VoteAloneAsync(0, new(1, new("n2", 1, 1)), StateRecord.Whole("a-lone-secret"u8.ToArray())!);
 
@@ -134,6 +134,27 @@ public sealed class ErasureTests : IAsyncDisposable
         Assert.Empty(FindOn("n1", ["a-lone-secret"]));
 
         void StopThirdNode(long logs) => Task.Run(() => _nodes.StopAsync("n3"), Token).Wait(Token);
+    }
+
+    [Fact]
+    public async Task It_names_the_stopped_follower_for_which_it_waits()
+    {
+        await _nodes.StartAsync(Build);
+        var (node, notes) = (_nodes.Services("n2"), _nodes.Services("n2").GetRequiredService<NoteErasure>());
+        await node.GetRequiredService<RegisterHost>()
+            .Node.AskAcceptorsAsync(own => own.OpenNotes().Bookmark($"backup/{Guid.NewGuid()}", Guid.NewGuid()));
+        await ChangeAsync("ada", "a-secret");
+        await ChangeAsync("ada", null);
+        Assert.Null((await node.GetRequiredService<Sweeper>().RunAsync(onLogs: null, Token)).NamesStayBecause);
+
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(Token);
+        var waiting = notes.RunAsync(TimeSpan.FromDays(1), end.Token);
+        await Eventually.IsAsync(() => notes.Doing?.Contains("'actors backup --follow'", StringComparison.Ordinal) == true);
+        await end.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => waiting);
+
+        await notes.RunAsync(TimeSpan.Zero, Token);
+        Assert.Contains("in vain for the follower", notes.Overtaken, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -234,15 +255,12 @@ public sealed class ErasureTests : IAsyncDisposable
         });
     }
 
-    /// <summary>On a busy machine, a node may miss a sweep. The answer says so, and the operator asks again.</summary>
-    private async Task<CompactionStatus> CompactUntilAsync(params CompactionState[] states)
+    private async Task<CompactionStatus> CompactAsync(params CompactionState[] states)
     {
         using var node = new OperatorClient(OperatedNodes.CallerOf(_nodes.Nodes["n2"]));
-        CompactionStatus status = null!;
-        await Eventually.IsAsync($"the nodes are {string.Join(", ", states)}", async () =>
-            (status = await node.CompactAsync(_ => { }, Token)).SweepProblem is null
-            && status.Nodes.Select(each => each.State).SequenceEqual(states)
-        );
+        var status = await node.CompactAsync(_ => { }, Token);
+        Assert.Null(status.SweepProblem);
+        Assert.Equal(states, status.Nodes.Select(each => each.State));
         return status;
     }
 

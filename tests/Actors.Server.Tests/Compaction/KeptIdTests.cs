@@ -1,7 +1,5 @@
-using Actors.Operations;
 using Actors.Server.Clustering;
-using Actors.Server.Hosting;
-using Microsoft.Extensions.Options;
+using Actors.Server.Sweeps;
 
 namespace Actors.Server.Tests;
 
@@ -25,16 +23,13 @@ public sealed class KeptIdTests(Shop shop) : IClassFixture<Shop>
         await shop.Get<IGrainFactory>().GetGrain<ITrolleyGrain>("fenced").GetAsync();
         await shop.Get<IGrainFactory>().GetGrain<ITrolleyGrain>("alive").GetAsync();
         await states.WriteAsync(new(GrainId.Parse("trolley/alive"), "wishes"), new Wishes(), etag: null, End);
-        // The sweep leaves overwritten versions for that long. The running proposers keep their own timeout.
         foreach (var node in shop.Nodes.Nodes.Keys)
-            shop.Get<IOptions<WriteOnceOptions>>(node).Value.OperationTimeout = TimeSpan.FromMilliseconds(500);
+            shop.Get<Sweeper>(node).Grace = TimeSpan.FromMilliseconds(500);
 
         foreach (var silo in (string[])["n2", "guest"])
         {
-            CompactionSummary summary = null!;
-            await Eventually.IsAsync("no node misses the sweep", async () =>
-                (summary = await shop.Get<IClusterOperator>(silo).CompactAsync(cancellationToken: End)).IsDone
-            );
+            var summary = await shop.Get<IClusterOperator>(silo).CompactAsync(cancellationToken: End);
+            Assert.Null(summary.Problem);
             Assert.Equal(["invoice/moved", "trolley/fenced"], summary.KeptIds);
         }
     }

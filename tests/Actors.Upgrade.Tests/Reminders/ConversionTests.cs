@@ -83,8 +83,7 @@ public sealed partial class ConversionTests(Installations installed) : IAsyncDis
         var listed = (await ListAsync()).ConvertAll(each => new UserReminder(each.Grain.Split('/')[1], each.StartAt, each.Period));
         Record.Require("'actors reminder list'", listed);
         Say($"{listed.Count} reminders agree with the record, and {load.Alarms.Count} alarms have rung.");
-        // On a busy machine, a node may miss the sweep. The tool says so, and the operator asks again.
-        await Eventually.SucceedsAsync("the compaction", () => _nodes.RunToolAsync("compact"), e => e is Xunit.Sdk.TrueException);
+        await _nodes.RunToolAsync("compact");
         await Task.WhenAll(_nodes.Serving.Keys.Select(_nodes.KillAsync));
         Assert.Equal(earlyTicks, TickFile.ReadAll(_nodes.Data).Where(earlyTicks.Contains).Order());
         AssertErased(listed);

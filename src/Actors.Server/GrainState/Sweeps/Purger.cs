@@ -34,8 +34,7 @@ internal sealed class Purger(
     /// <summary>Past any wrapper of the application.</summary>
     private GrainLogs Logs => field ??= new(() => host, options.Value.OperationTimeout, time);
 
-    private PurgeCollector Purges =>
-        field ??= new(Logs, token => host.Node.Inquiries.GenerationsAsync(token), time) { OnErasing = RememberAsync };
+    private PurgeCollector Purges => field ??= new(Logs, GenerationsAsync, time) { OnErasing = RememberAsync };
 
     /// <summary>Another node runs the passes, and reports what they wait for.</summary>
     public void Forget() => Report([]);
@@ -100,6 +99,9 @@ internal sealed class Purger(
             Report(waits);
         return hindrance;
     }
+
+    private Task<IReadOnlyDictionary<string, long?>> GenerationsAsync(CancellationToken cancellationToken) =>
+        LateAnswers.AskAsync(() => host.Node.Inquiries.GenerationsAsync(cancellationToken), nodes => !nodes.Values.Contains(null));
 
     private async Task RememberAsync(IReadOnlyCollection<string> erased, CancellationToken cancellationToken)
     {

@@ -31,6 +31,9 @@ internal sealed class Sweeper(
     private readonly SemaphoreSlim _one = new(1);
     private volatile CancellationTokenSource? _background;
 
+    /// <summary>For tests: how long a pass leaves overwritten versions; null for the operation timeout.</summary>
+    public TimeSpan? Grace { get; set; }
+
     private TimeSpan Interval => options.Value.SweepInterval;
 
     private TimeSpan Retry => Min(Interval, RetryMax);
@@ -120,7 +123,7 @@ internal sealed class Sweeper(
     private async Task<SweepResult> SweepAsync(Pass pass, Action<long>? onLogs, bool keepsForUndo)
     {
         var timeout = options.Value.OperationTimeout;
-        var trims = new TrimPass(host, new GrainLogs(() => host, timeout, time), purger.Begin(), pass, grace: timeout, onLogs)
+        var trims = new TrimPass(host, new GrainLogs(() => host, timeout, time), purger.Begin(), pass, Grace ?? timeout, onLogs)
         {
             KeepsForUndoAt = keepsForUndo ? time.GetUtcNow() : null,
             LeftToWriters = pass.IsUrgent ? null : Min(Interval, WaitingTrims.PauseMax),

@@ -224,7 +224,7 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
     {
         var latest = await logs.StateOf(name).FindAsync(below);
         if (StateRecord.IsRecord(latest.Record) && StateRecord.FirstSlotOf(latest.Record.Value, latest.Slot) is > 0 and var needed)
-            OnTrimmed(await latest.Life.TrimAsync(Math.Min(below, needed), pass.Token));
+            await TrimAsync(() => latest.Life.TrimAsync(Math.Min(below, needed), pass.Token));
     }
 
     /// <summary>Only the owner of any other log knows what it needs. So each node gets the highest floor that a node has.</summary>
@@ -241,7 +241,7 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
                 let floors = Array.ConvertAll(row.States, floor => TrimmedSlot.FloorOf(floor ?? AcceptorState.Initial))
                 where floors.Min() < floors.Max()
                 select new SlotKey(row.Key.Value[KeySpace.LogFloor.Length..], floors.Max());
-            await pass.ForEachAsync(uneven, async below => OnTrimmed(await host.TrimAsync(below, pass.Token)));
+            await pass.ForEachAsync(uneven, below => TrimAsync(() => host.TrimAsync(below, pass.Token)));
             after = StorePage.EndOf(pages);
             if (after is { } upto && IsOfState(upto))
                 after = RangeRequest.Past(FloorsOfStates);
@@ -250,9 +250,14 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
         static bool IsOfState(RegisterKey floor) => floor.Value.StartsWith(FloorsOfStates, StringComparison.Ordinal);
     }
 
-    private void OnTrimmed(int nodes)
+    /// <summary>Repeats a trim that a node answers late. After a failure, that node is probably down, and each trim would wait for
+    /// it.</summary>
+    /// <param name="trim">Returns how many nodes have trimmed.</param>
+    private async Task TrimAsync(Func<Task<int>> trim)
     {
-        if (nodes < host.Nodes.Count - _missed.Count)
+        var needed = host.Nodes.Count - _missed.Count;
+        var nodes = await LateAnswers.AskAsync(trim, trimmed => trimmed >= needed || pass.Failed > 0);
+        if (nodes < needed)
             pass.Fail(
                 $"Only {nodes} of {host.Nodes.Count} nodes have answered a trim."
                     + (_repairFailure is { } failure ? $" The repair before it has failed: {failure.Message}" : ""),
@@ -294,6 +299,10 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
     {
         var request = new RangeRequest(kind, prefix, after, int.MaxValue);
         var (layout, answers) = await pass.AskAsync(() => host.Ranges.AskAllAsync(host.RequireRanges(), request, pass.Token));
+        // A list does without a slow node. The pass needs each one, and would have to begin again.
+        foreach (var late in layout.Nodes.Except(answers.Keys).Except(_missed).ToList())
+            if (await host.Ranges.AskAgainAsync(host.Node, late, request, layout, pass.Token) is { } answer)
+                answers[late] = answer;
         _missed.UnionWith(layout.Nodes.Where(node => answers.GetValueOrDefault(node) is not { Inherits: false }));
         var largest = answers.Values.Select(answer => answer.Page).MaxBy(page => page.Registers.Count)!;
         var omitted = kind is RangeKind.Outlines ? Math.Max(0, largest.Total - largest.Registers.Sum(PageCodec.SizeOf)) : 0;

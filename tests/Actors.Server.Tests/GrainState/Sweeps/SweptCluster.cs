@@ -28,6 +28,9 @@ public sealed class SweptCluster : IAsyncLifetime
     /// <summary>The pages of their stores that the nodes have sent to each other.</summary>
     internal ConcurrentQueue<byte[]> Pages { get; } = new();
 
+    /// <summary>While it is set, a node answers a request for a page only when this ends. It gets the node's name.</summary>
+    internal Func<string, Task>? BeforePage { get; set; }
+
     public async ValueTask InitializeAsync() =>
         Silos = await SiloCluster.StartAsync(
             configure: options => options.SweepInterval = TimeSpan.FromDays(1),
@@ -79,6 +82,8 @@ public sealed class SweptCluster : IAsyncLifetime
 
     private async Task NotePageAsync(IIncomingGrainCallContext call)
     {
+        if (call.MethodName == "ReadRangeAsync" && BeforePage is { } wait)
+            await wait($"{call.TargetId.Key}");
         await call.Invoke();
         if (call.Result is (byte[] page, bool _))
             Pages.Enqueue(page);

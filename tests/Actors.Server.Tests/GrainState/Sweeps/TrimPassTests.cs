@@ -47,6 +47,22 @@ public sealed class TrimPassTests(SweptCluster cluster)
     }
 
     [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_node_that_is_late_with_a_page_is_asked_again()
+    {
+        var (late, asked) = (new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously), 0);
+        cluster.BeforePage = node => node == "n3" && Interlocked.Increment(ref asked) == 1 ? late.Task : Task.CompletedTask;
+        try
+        {
+            Assert.Empty((await SweepAsync()).Missed);
+        }
+        finally
+        {
+            cluster.BeforePage = null;
+            late.SetResult();
+        }
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Tombstones_come_first_and_other_versions_wait_for_their_writers()
     {
         var (live, cleared) = (await cluster.WriteAsync(Kept, "a-live", "1", "2"), await cluster.WriteAsync(Kept, "b-cleared", "1"));
@@ -101,10 +117,7 @@ public sealed class TrimPassTests(SweptCluster cluster)
             ManyMin = 4,
         }.RunAsync();
 
-        Assert.Equal(2, result.Trimmed + result.Failed);
-        // A node may have answered late.
-        if (result.Failed > 0)
-            await Eventually.IsAsync("a pass has reached all nodes", async () => await SweepAsync() is { Failed: 0, Missed: [] });
+        Assert.Equal((2, 0), (result.Trimmed, result.Failed));
         await Eventually.IsAsync("each has one version", () => Task.FromResult(states.All(state => cluster.SlotsOf(state.Log) is [1])));
 
         // A collector runs between the two looks.
