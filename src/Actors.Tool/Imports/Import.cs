@@ -7,9 +7,10 @@ namespace Actors.Tool;
 /// <summary>An import at the cluster: first a dry run of all states, then their changes, each on condition of the version that its dry
 /// run has seen.</summary>
 /// <param name="overwrites">Whether to replace another version than the one that was exported.</param>
-/// <param name="keepsNewer">Whether a state that may have been cleared since the export stays absent.</param>
-/// <param name="createsUncertain">Whether the <see cref="Uncertain"/> states are created even so.</param>
-internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer, bool createsUncertain) : IDisposable
+/// <param name="keepsNewer">Whether the import succeeds although it leaves states that were written or cleared since.</param>
+/// <param name="bringsBack">Whether the <see cref="Cleared"/> states are created. That undoes erasures.</param>
+/// <param name="createsUncertain">Whether the <see cref="Uncertain"/> states are created.</param>
+internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer, bool bringsBack, bool createsUncertain) : IDisposable
 {
     private const int AtOnce = 64,
         BatchBytesMax = 2 * 1024 * 1024;
@@ -25,7 +26,10 @@ internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer, b
     public bool KeepsNewer => keepsNewer;
 
     /// <summary>How many of the <see cref="Uncertain"/> states stay absent: all or none.</summary>
-    public long UncertainLeft => keepsNewer && !createsUncertain ? Uncertain.Count : 0;
+    public long UncertainLeft => createsUncertain ? 0 : Uncertain.Count;
+
+    /// <summary>The same for the <see cref="Cleared"/> states.</summary>
+    public long ClearedLeft => bringsBack ? 0 : Cleared.Count;
 
     /// <summary>The states that differ from the stored ones, in the order of the file.</summary>
     public IEnumerable<ImportedState> Plan => _plan.Read();
@@ -36,7 +40,7 @@ internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer, b
     /// <summary>The states that are left, because they were written since the export.</summary>
     public ProblemSample Newer { get; } = new();
 
-    /// <summary>The states that were exported, and have a tombstone in the cluster.</summary>
+    /// <summary>The states that have a tombstone in the cluster.</summary>
     public ProblemSample Cleared { get; } = new();
 
     /// <summary>The exported states of which the cluster cannot tell whether it has erased them or never had them.</summary>
@@ -166,11 +170,13 @@ internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer, b
             Refused.Add(state.Line, result.Refusal!);
             return;
         }
-        var mayBeErased = result is { Outcome: StateChangeOutcome.Created, NeverExisted: false } && state.ETag is not null;
+        // An edit may have dropped the ETag. Without one, a doubt alone would hold back the new states of any file.
+        var mayBeErased =
+            result is { Outcome: StateChangeOutcome.Created, NeverExisted: false } && (result.WasCleared || state.ETag is not null);
         if (mayBeErased)
             (result.WasCleared ? Cleared : Uncertain).Add(state.Line, $"{state.Id}");
         var step =
-            mayBeErased && keepsNewer && (result.WasCleared || !createsUncertain) ? ImportStep.Leave
+            mayBeErased && !(result.WasCleared ? bringsBack : createsUncertain) ? ImportStep.Leave
             : result.Outcome == StateChangeOutcome.Created ? ImportStep.Create
             : result.ETag == state.ETag ? ImportStep.Replace
             : overwrites ? ImportStep.Overwrite

@@ -20,14 +20,19 @@ internal static class StateImportCommand
             overwrite: "Also replace states that were written since the export.",
             keepNewer: "Skip states that were written, were cleared or have expired since the export. Import the others."
         );
+        var bringBack = new Option<bool>("--bring-back")
+        {
+            Description = "Also create states that were cleared or have expired, even those of erased customers, and uncertain states.",
+        };
         var createUncertain = new Option<bool>("--create-uncertain")
         {
-            Description = "With --keep-newer: also create states that the cluster may have erased, or may never have had.",
+            Description = "Also create states that the cluster may have erased, or may never have had.",
         };
         var command = new ToolCommand(
             "import",
             "Create and replace the states of a file, and leave all others. All lines are checked first. Nothing is changed if one is "
-                + "bad, if its class cannot read it, or if its state has another version than its 'etag'.",
+                + "bad, if its class cannot read it, or if its state has another version than its 'etag'. Cleared states stay "
+                + "absent; then the exit code is 1, unless you give --keep-newer.",
             "state import states.jsonl --dry-run",
             "state import states.jsonl --keep-newer",
             "state import --overwrite < yesterday.jsonl"
@@ -37,6 +42,7 @@ internal static class StateImportCommand
             options.DryRun,
             options.Overwrite,
             options.KeepNewer,
+            bringBack,
             createUncertain,
         };
         command.Advice = "Some states may be written. Import the file again: it leaves those that it has written.";
@@ -44,7 +50,8 @@ internal static class StateImportCommand
         {
             var (isDryRun, overwrites, keepsNewer) = options.Read(parsed);
             var (terminal, isShown, path) = (access.Runner.Terminal, !access.Runner.AsJson(parsed), parsed.GetValue(file));
-            using var import = new Import(data, overwrites, keepsNewer, parsed.GetValue(createUncertain));
+            var bringsBack = parsed.GetValue(bringBack);
+            using var import = new Import(data, overwrites, keepsNewer, bringsBack, bringsBack || parsed.GetValue(createUncertain));
             using (var states = new Spool<ImportedState>(ImportedState.Write, ImportedState.Read))
             {
                 await using var input = FileArguments.OpenOrPiped(terminal, path, "Give a file from 'state export', or a pipe.");
@@ -85,35 +92,49 @@ internal static class StateImportCommand
             [$"{state.Step}".ToLowerInvariant(), $"{state.Id.Grain}", state.Id.State, state.Id.Storage, $"{state.Bytes.Length}"];
     }
 
-    private static Answer DryRunOf(Import import, string? refusal)
-    {
-        var answer = Answer.Line(
-            refusal is null ? ExitCode.Done : ExitCode.Lost,
-            JsonOf(import, isDryRun: true, refusal),
+    private static Answer DryRunOf(Import import, string? refusal) =>
+        AnswerOf(
+            import,
+            isDryRun: true,
+            refusal is null ? AbsenceOf(import) : ("refused", refusal),
             $"dry run: {CountsOf(import, "to create", "to replace", "to overwrite", "to leave")}"
         );
-        return Remarked(refusal is null ? answer : answer.Noting($"refused: {refusal}"), import);
-    }
 
-    private static Answer ResultOf(Import import)
-    {
-        var failure =
+    private static Answer ResultOf(Import import) =>
+        AnswerOf(
+            import,
+            isDryRun: false,
             import.Failed.Count == 0
-                ? null
-                : $"{Amounts.Of(import.Failed.Count, "state")} changed during the import, and got no new version. "
-                    + $"The others are imported.{import.Failed}";
-        var answer = Answer.Line(
-            failure is null ? ExitCode.Done : ExitCode.Lost,
-            JsonOf(import, isDryRun: false, failure),
+                ? AbsenceOf(import)
+                : (
+                    "conflict",
+                    $"{Amounts.Of(import.Failed.Count, "state")} changed during the import, and got no new version. "
+                        + $"The others are imported.{import.Failed}"
+                ),
             $"imported: {CountsOf(import, "created", "replaced", "overwritten", "left")}"
         );
-        return Remarked(failure is null ? answer : answer.Noting($"conflict: {failure}"), import);
+
+    /// <summary>The failure of an import that leaves states absent without the operator's consent.</summary>
+    private static (string Name, string Message)? AbsenceOf(Import import) =>
+        !import.KeepsNewer && import.ClearedLeft + import.UncertainLeft is > 0 and var absent
+            ? (
+                "left",
+                $"{Amounts.Of(absent, "state")} of the file may have been erased, so the import takes only the others. --keep-newer "
+                    + "accepts that. --bring-back creates them too, which undoes an erasure."
+            )
+            : null;
+
+    private static Answer AnswerOf(Import import, bool isDryRun, (string Name, string Message)? problem, string counts)
+    {
+        var answer = Answer.Line(problem is null ? ExitCode.Done : ExitCode.Lost, JsonOf(import, isDryRun, problem), counts);
+        return Remarked(problem is var (name, message) ? answer.Noting($"{name}: {message}") : answer, import);
     }
 
     private static string CountsOf(Import import, string created, string replaced, string overwritten, string left) =>
         $"{import.CountOf(ImportStep.Create):N0} {created}, {import.CountOf(ImportStep.Replace):N0} {replaced}, "
         + (import.CountOf(ImportStep.Overwrite) is > 0 and var lost ? $"{lost:N0} newer {overwritten}, " : "")
-        + (import.CountOf(ImportStep.Leave) - import.UncertainLeft is > 0 and var kept ? $"{kept:N0} newer {left}, " : "")
+        + (import.CountOf(ImportStep.Leave) - import.ClearedLeft - import.UncertainLeft is > 0 and var kept ? $"{kept:N0} newer {left}, " : "")
+        + (import.ClearedLeft > 0 ? $"{import.ClearedLeft:N0} cleared {left}, " : "")
         + (import.UncertainLeft > 0 ? $"{import.UncertainLeft:N0} uncertain {left}, " : "")
         + $"{import.Unchanged:N0} unchanged";
 
@@ -128,9 +149,9 @@ internal static class StateImportCommand
             answer = answer.Noting(
                 $"cleared: {Amounts.Of(import.Cleared.Count, "state")} of the export may have been cleared or have expired since. "
                     + (
-                        import.KeepsNewer
-                            ? "They stay absent. To create one, remove its 'etag'."
-                            : "The import creates them again, which undoes an erasure. --keep-newer would leave them absent."
+                        import.ClearedLeft > 0
+                            ? "They stay absent, unless you add --bring-back."
+                            : "The import creates them again, which undoes an erasure."
                     )
                     + import.Cleared
             );
@@ -141,7 +162,7 @@ internal static class StateImportCommand
                     + (
                         import.UncertainLeft > 0
                             ? UncertainAdvice
-                            : "The import creates them, which undoes an erasure if there was one. --keep-newer alone leaves them absent."
+                            : "The import creates them, which undoes an erasure if there was one."
                     )
                     + import.Uncertain
             );
@@ -160,13 +181,11 @@ internal static class StateImportCommand
             );
     }
 
-    private static object JsonOf(Import import, bool isDryRun, string? problem) =>
+    private static object JsonOf(Import import, bool isDryRun, (string Name, string Message)? problem) =>
         new
         {
-            Error = problem is null ? null
-            : isDryRun ? "refused"
-            : "conflict",
-            Message = problem,
+            Error = problem?.Name,
+            problem?.Message,
             DryRun = isDryRun,
             Created = import.CountOf(ImportStep.Create),
             Replaced = import.CountOf(ImportStep.Replace),

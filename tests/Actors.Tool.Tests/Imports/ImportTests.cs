@@ -207,6 +207,19 @@ public sealed class ImportTests : DataTests
     }
 
     [Fact]
+    public async Task A_state_that_may_be_erased_fails_the_import_but_the_others_are_imported()
+    {
+        Data.HasPurged = true;
+        var file = Ada.Replace("\"value\"", "\"etag\":\"0-1\",\"value\"") + Bob;
+
+        await ImportAsync(1, file, " --dry-run", "left: 1 state");
+        await ImportAsync(1, file, "", "left: 1 state", "--bring-back");
+
+        Assert.Equal((null, "[1,2]"), (Data.TextOf("cart/ada"), Data.TextOf("cart/bob")));
+        await ImportAsync(0, file, " --create-uncertain");
+    }
+
+    [Fact]
     public async Task What_a_grain_writes_during_the_import_stays()
     {
         Data.AfterChange = change =>
