@@ -15,6 +15,9 @@ internal static class ErasureOperations
         Failures = FailureStyle.Data,
     };
 
+    /// <summary>The names of the locks of the default lock service that are held, or are still in its log.</summary>
+    public static readonly Operation<Nothing, string[]> ListLocks = new("GET grains/locks") { Failures = FailureStyle.Data };
+
     /// <summary>The result is whether the stream's list is gone.</summary>
     public static readonly Operation<Subscriber, bool> Unsubscribe = new("POST grains/unsubscribe")
     {
@@ -24,7 +27,8 @@ internal static class ErasureOperations
         Failures = FailureStyle.Data,
     };
 
-    /// <summary>Also waits some seconds for the end of the activations. The result is whether there was one.</summary>
+    /// <summary>Also waits some seconds for the end of the activations. The result is whether there was one, so only false
+    /// tells that they have ended.</summary>
     public static readonly Operation<Activation, bool> Deactivate = new("POST grains/deactivate")
     {
         Role = OperationRole.Editor,

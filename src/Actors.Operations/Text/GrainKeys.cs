@@ -31,6 +31,6 @@ internal static class GrainKeys
         Split(key) is var (first, extension) && Guid.TryParse(first, out var guid) ? $"{guid:N}{extension}" : null;
 
     /// <summary>A compound key has its text after a plus.</summary>
-    private static (string First, string Extension) Split(string key) =>
+    public static (string First, string Extension) Split(string key) =>
         key.IndexOf('+') is >= 0 and var at ? (key[..at], key[at..]) : (key, "");
 }

@@ -1,5 +1,7 @@
 using Actors.Operations;
 using Actors.Server.Data;
+using Actors.Server.Node;
+using Actors.Server.Singletons;
 
 namespace Actors.Server.Operator;
 
@@ -39,6 +41,9 @@ internal static class DataHandlers
         handlers.On(DataOperations.RemoveReminder, (asked, silo) => Data(silo).RemoveReminderAsync(asked.Grain, asked.Name, ToTheEnd));
         handlers.On(ErasureOperations.ListOthers, (_, silo) => silo.Get<RunningClasses>().ListOtherDataAsync(silo.Ended));
         handlers.On(ErasureOperations.ListSubscriptions, (page, silo) => silo.Get<StoredSubscriptions>().ListAsync(page.After, silo.Ended));
+        handlers.On(ErasureOperations.ListLocks, (_, silo) =>
+            StoredLocks.ListAsync(silo.Get<SiloRegisters>(), silo.Get<ShownLocks>(), silo.Ended)
+        );
         handlers.On(ErasureOperations.Unsubscribe, (asked, silo) => silo.Get<StoredSubscriptions>().RemoveAsync(asked, ToTheEnd));
         handlers.On(ErasureOperations.Deactivate, (asked, silo) => silo.Get<ActiveGrains>().EndAsync(asked.Grain));
     }

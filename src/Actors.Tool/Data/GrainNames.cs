@@ -11,15 +11,17 @@ internal static class GrainNames
     public const string Rules =
         "Orleans writes a grain type in lower case without 'Grain', a number in hexadecimal, and a GUID without hyphens.";
 
+    private const string Help = $"{Rules} A number may begin with 0x, as in cart/0x42.";
+
     /// <summary>The argument that names one grain.</summary>
     public static Argument<string> Grain() =>
-        new("GRAIN") { Description = $"The id of the grain: TYPE/KEY. {Rules}", CustomParser = result => IdsOf(result)[0] };
+        new("GRAIN") { Description = $"The id of the grain: TYPE/KEY. {Help}", CustomParser = result => IdsOf(result)[0] };
 
     /// <summary>The argument that names any number of grains.</summary>
     public static Argument<string[]> SomeGrains() =>
         new("GRAIN")
         {
-            Description = $"The ids of the grains: TYPE/KEY. {Rules}",
+            Description = $"The ids of the grains: TYPE/KEY. {Help}",
             Arity = ArgumentArity.ZeroOrMore,
             CustomParser = IdsOf,
         };
@@ -35,6 +37,14 @@ internal static class GrainNames
     public static string PrefixOf(string grains) => ((StateQuery)grains).Prefix;
 
     public static string TypeOf(string grain) => grain.Split('/')[0].TrimEnd('[');
+
+    /// <summary>A type ends after its class's name, after its type arguments, or else at the first slash.</summary>
+    public static string KeyOf(string grain, GrainClass? known)
+    {
+        var slash = grain.IndexOf('/', known?.Type.Length ?? 0);
+        var isGeneric = slash > 0 && grain.AsSpan(0, slash).Contains('[');
+        return grain[(isGeneric && grain.IndexOf("]/", StringComparison.Ordinal) is > 0 and var end ? end + 2 : slash + 1)..];
+    }
 
     /// <summary>What else a person may mean by an id or a prefix.</summary>
     public static IEnumerable<string> Spellings(string typed) =>

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Actors.Operations;
 using Actors.Protocol.Register;
 
 namespace Actors.Tool;
@@ -25,11 +26,7 @@ internal static class RegisterListCommand
             var begin = parsed.GetRequiredValue(prefix);
             return options.PrintAsync(
                 parsed,
-                async (after, limit, token) =>
-                {
-                    var page = await data.ListRegistersAsync(begin, after, limit, token);
-                    return new Page<DecidedRegister>(page.Registers, page.Next);
-                },
+                Of(data, begin),
                 new ListForm<DecidedRegister>(
                     "registers",
                     new("key", "value"),
@@ -41,6 +38,13 @@ internal static class RegisterListCommand
             );
         });
     }
+
+    public static PageSource<DecidedRegister> Of(ILiveData data, string prefix) =>
+        async (after, limit, token) =>
+        {
+            var page = await data.ListRegistersAsync(prefix, after, limit, token);
+            return new(page.Registers, page.Next);
+        };
 
     private static string ShortOf(RegisterValue value) =>
         ValueText.TryDecode(value.Bytes.Span) switch

@@ -19,10 +19,10 @@ internal static class ReminderCommands
             grains,
         };
         var options = new ListOptions(access.Runner, command);
-        return access.Live(command, (parsed, data, cancellationToken) =>
+        return access.Live(command, async (parsed, data, cancellationToken) =>
         {
-            var prefix = GrainNames.PrefixOf(parsed.GetRequiredValue(grains));
-            return options.PrintAsync(
+            var prefix = await new NumberKeys(data, cancellationToken).ResolveAsync(GrainNames.PrefixOf(parsed.GetRequiredValue(grains)));
+            return await options.PrintAsync(
                 parsed,
                 Of(data, prefix),
                 new ListForm<ReminderStatus>(
@@ -57,7 +57,8 @@ internal static class ReminderCommands
         command.Advice = "The reminder may be removed. Retrying is safe.";
         return access.Live(command, async (parsed, data, cancellationToken) =>
         {
-            var (id, reminder) = (parsed.GetRequiredValue(grain), parsed.GetRequiredValue(name));
+            var id = await new NumberKeys(data, cancellationToken).RequireOneAsync(parsed.GetRequiredValue(grain));
+            var reminder = parsed.GetRequiredValue(name);
             if (await data.RemoveReminderAsync(id, reminder, cancellationToken))
                 return Answer.Line(
                     ExitCode.Done,

@@ -8,75 +8,132 @@ internal static class EraseCommand
 {
     private const string Next = "next: Run 'actors compact'. Until then, the nodes' files have the ids, also of grains that had no data.";
 
+    private static readonly TimeSpan DefaultWait = TimeSpan.FromMinutes(1);
+
     public static Command Create(DataAccess access, OperatorProgram program)
     {
-        var (runner, ids) = (access.Runner, GrainNames.SomeGrains());
-        var keys = new Option<string[]>("--key")
-        {
-            Description = "Also erase the grains of all types that have this key: a text, a decimal number or a GUID. Can be repeated.",
-            HelpName = "KEY",
-        };
+        var runner = access.Runner;
         var dryRun = new Option<bool>("--dry-run") { Description = "Show the plan, and change nothing." };
         var yes = new Option<bool>("--yes") { Description = "Do not ask for confirmation." };
+        var allowMissing = new Option<bool>("--allow-missing")
+        {
+            Description = "Succeed although nothing is found for an id or a key, as when you repeat erasures after a restore.",
+        };
+        var wait = new Option<TimeSpan?>("--wait")
+        {
+            Description = "How long to wait for grains that are in a call, such as 90s or 10m. Default: 1m.",
+            HelpName = "DURATION",
+            CustomParser = result => Parsers.Duration(result),
+        };
         var command = new ToolCommand(
             "erase",
             "Remove all states, reminders and subscriptions of grains, and deactivate the grains. It shows its plan, and asks. Afterwards, "
-                + "run 'compact'. Exit code 1 if it finds nothing, is declined, or has to leave something.",
+                + "run 'compact'. Exit code 1 if an id or a key is ambiguous or matches nothing, if it is declined, or if it has to leave "
+                + "something.",
             "erase cart/ada profile/ada",
             "erase --key ada --dry-run",
-            "erase --key ada --key bob --yes"
-        )
-        {
-            ids,
-            keys,
-            dryRun,
-            yes,
-        };
-        command.Advice = "Some data may be erased. Run the same command again.";
+            "erase --key 7 --key 8 --type customer --yes",
+            "erase --prefix acme/ --type cart --type profile"
+        );
+        var options = new EraseOptions(command);
+        foreach (var option in (Option[])[dryRun, yes, allowMissing, wait])
+            command.Add(option);
+        command.Advice = "Some data may be erased. Run the same command again, with --allow-missing.";
         return access.Live(command, async (parsed, data, cancellationToken) =>
         {
-            var (typedIds, typedKeys) = ((parsed.GetValue(ids) ?? []).ToHashSet(), (parsed.GetValue(keys) ?? []).ToHashSet());
-            if (typedIds.Count + typedKeys.Count == 0 || typedKeys.Any(string.IsNullOrWhiteSpace))
-                throw new UsageException("Name a grain or a key that is not empty, as in: erase cart/ada, or erase --key ada.");
-            var (grains, isShown) = (
-                new ErasedGrains(typedIds, typedKeys, await data.ListClassesAsync(cancellationToken)),
-                !runner.AsJson(parsed)
-            );
+            var ((typedIds, terms, types), numbers) = (options.Read(parsed), new NumberKeys(data, cancellationToken));
+            var (ids, isShown, allowsMissing) = (new Dictionary<string, string>(), !runner.AsJson(parsed), parsed.GetValue(allowMissing));
+            foreach (var typed in typedIds)
+                ids[typed] = await numbers.ResolveAsync(typed);
+            var grains = new ErasedGrains(ids.Values.ToHashSet(), terms, types, await data.ListClassesAsync(cancellationToken));
             using var cluster = program.Open(parsed);
-            ErasurePlan plan = null!;
-            await ProgressLine.ShowAsync(runner.Terminal.ErrorConsole, isShown, "Searching.", async tell =>
-                plan = await new ErasureSearch(data, cluster, grains, tell, cancellationToken).RunAsync()
-            );
-            await CheckSpellingAsync(grains, plan, new StateSearch(data, cancellationToken));
+            var plan = await SearchAsync(grains);
+            await RefuseRivalsAsync(typedIds, numbers, plan, others => SearchAsync(grains.Only(others)));
+            plan.Near.Report(plan, words => NextCommand.Of(parsed, words));
+            await CheckSpellingAsync(grains, ids, plan, new StateSearch(data, cancellationToken));
             if (isShown)
                 Show(runner.Terminal, plan);
+            RefuseSharedNumbers(grains, plan, parsed);
             if (parsed.GetValue(dryRun))
-                return AnswerOf(plan, plan.Items, plan.Left, plan.Stays, isDryRun: true);
+                return AnswerOf(plan, plan.Items, plan.Left, plan.Stays, allowsMissing, isDryRun: true);
             if (!parsed.GetValue(yes) && !await ConfirmAsync(runner.Terminal, isShown, cancellationToken))
                 return Answer.Failure(ExitCode.Lost, "declined", "Nothing was changed.");
             Erasure erasure = null!;
             await ProgressLine.ShowAsync(runner.Terminal.ErrorConsole, isShown, "Erasing.", tell =>
-                (erasure = new(data, cluster, tell, cancellationToken)).RunAsync(grains, plan)
+                (erasure = new(data, cluster, parsed.GetValue(wait) ?? DefaultWait, runner.Time, tell, cancellationToken)).RunAsync(
+                    grains,
+                    plan
+                )
             );
-            var answer = AnswerOf(plan, erasure.Erased, erasure.Left, erasure.Stays, isDryRun: false);
+            // A grain may have stored its only data when it deactivated.
+            var erased = erasure.Erased.Select(item => item.Grain).ToHashSet();
+            var found = erased.SelectMany(grains.TermsOf).Select(term => term.Text).ToHashSet();
+            plan.Missing.RemoveAll(each => ids.TryGetValue(each.Typed, out var id) ? erased.Contains(id) : found.Contains(each.Typed));
+            var answer = AnswerOf(plan, erasure.Erased, erasure.Left, erasure.Stays, allowsMissing, isDryRun: false);
             return LinesOf(erasure.Left, erasure.Stays.Except(plan.Stays)).Append(Next).Aggregate(answer, (all, line) => all.Noting(line));
+
+            async Task<ErasurePlan> SearchAsync(ErasedGrains sought)
+            {
+                ErasurePlan result = null!;
+                await ProgressLine.ShowAsync(runner.Terminal.ErrorConsole, isShown, "Searching.", async tell =>
+                    result = await new ErasureSearch(data, cluster, sought, tell, cancellationToken).RunAsync()
+                );
+                return result;
+            }
         });
     }
 
-    /// <summary>Finds the ids and keys that may not name the grains that the operator means.</summary>
-    private static async Task CheckSpellingAsync(ErasedGrains grains, ErasurePlan plan, StateSearch search)
+    /// <summary>One search serves all ids, and also finds a grain that has only subscriptions.</summary>
+    /// <exception cref="RefusedException">The decimal reading of an id has data.</exception>
+    private static async Task RefuseRivalsAsync(
+        string[] typedIds,
+        NumberKeys numbers,
+        ErasurePlan plan,
+        Func<IEnumerable<string>, Task<ErasurePlan>> search
+    )
     {
-        var found = plan.Grains.ToList();
-        foreach (var id in grains.Ids.Except(found))
-            plan.Missing.Add((id, await search.FindSpellingAsync(new() { Prefix = id, IsExact = true })));
-        foreach (var key in grains.Keys.Where(key => !found.Exists(grain => grains.HasKey(grain, key))))
-            plan.Missing.Add((key, null));
+        var others = new List<string>();
+        foreach (var typed in typedIds)
+            if (await numbers.FindDecimalAsync(typed) is { } other)
+                others.Add(other);
+        if (others.Count == 0)
+            return;
+        var found = plan.Grains.Concat((await search(others)).Grains).ToHashSet();
+        foreach (var typed in typedIds)
+            await numbers.RefuseRivalAsync(typed, grain => Task.FromResult(found.Contains(grain)));
+    }
+
+    /// <summary>Each type counts by itself, so customer 7 and order 7 have nothing in common.</summary>
+    /// <exception cref="RefusedException">The numbers match grains of several types, and no type is named.</exception>
+    private static void RefuseSharedNumbers(ErasedGrains grains, ErasurePlan plan, ParseResult parsed)
+    {
+        if (grains.NumbersIn(plan.Grains) is not { Count: > 1 } types)
+            return;
+        var commands = types.Select(type => NextCommand.Of(parsed, ["erase", .. type.SelectMany(term => term.Words), "--type", type.Key]));
+        throw new RefusedException(
+            "Grains of several types have these numbers, and may belong to different customers. Nothing was changed. Name each type "
+                + $"that you mean:{string.Concat(commands.Select(command => $"\n  {command}"))}"
+        );
+    }
+
+    /// <summary>Finds the ids, keys and types that may not name the grains that the operator means.</summary>
+    /// <param name="ids">As Orleans writes them, by how they were typed.</param>
+    private static async Task CheckSpellingAsync(ErasedGrains grains, Dictionary<string, string> ids, ErasurePlan plan, StateSearch search)
+    {
+        var found = plan.Grains.ToHashSet();
+        foreach (var (typed, id) in ids)
+            if (!found.Contains(id))
+                plan.Missing.Add((typed, await search.FindSpellingAsync(new() { Prefix = typed, IsExact = true })));
+            else if (await search.FindNumberWarningAsync(typed, grains.ClassOf(id)?.Key) is { } warning)
+                plan.Warnings.Add(warning);
+        foreach (var term in grains.Terms.All.Except(found.SelectMany(grains.TermsOf)).Except(plan.Near.LeftTerms))
+            plan.Missing.Add((term.Text, null));
         // In a list of customers, one that is skipped for a carriage return must not pass for erased.
         foreach (var cause in plan.Missing.Select(each => PaddedNames.CauseOf(each.Typed)).Where(cause => cause != ""))
             plan.Left.Add($"{cause.TrimStart()} Run the command again without the white space.");
-        foreach (var id in grains.Ids.Intersect(found))
-            if (await search.FindNumberWarningAsync(id, grains.ClassOf(id)?.Key) is { } warning)
-                plan.Warnings.Add(warning);
+        foreach (var type in grains.Types.Except(found.Select(grains.TypeOf)))
+            if (!grains.HasClass(type) && await search.FindNamesAsync(type) is [])
+                plan.Left.Add($"No running silo has the grain type '{type}', and no state has it. See 'actors state types'.");
     }
 
     private static void Show(Terminal terminal, ErasurePlan plan)
@@ -113,14 +170,16 @@ internal static class EraseCommand
         IReadOnlyCollection<ErasedItem> items,
         SortedSet<string> left,
         SortedSet<string> stays,
+        bool allowsMissing,
         bool isDryRun
     )
     {
+        var misses = plan.Missing.Count > 0 && !allowsMissing;
         var error =
             left.Count > 0 ? "incomplete"
-            : items.Count == 0 ? "missing"
+            : misses ? "missing"
             : null;
-        return Answer.Line(
+        var answer = Answer.Line(
             error is null ? ExitCode.Done : ExitCode.Lost,
             new
             {
@@ -135,6 +194,12 @@ internal static class EraseCommand
             $"{(isDryRun ? "dry run: would erase" : "erased:")} {Count("state")}, {Count("reminder")} and {Count("subscription")} of "
                 + Amounts.Of(items.DistinctBy(item => item.Grain).Count(), "grain")
         );
+        return misses
+            ? answer.Noting(
+                $"missing: Nothing is found for {plan.Missing.Count:N0} of the ids and keys. Check their spelling. If they were erased "
+                    + "before, add --allow-missing."
+            )
+            : answer;
 
         string Count(string kind) => Amounts.Of(items.Count(item => item.Kind == kind), kind);
     }

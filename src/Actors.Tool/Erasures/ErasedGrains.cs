@@ -1,61 +1,91 @@
 using System.Globalization;
+using Actors.GrainState.Storage;
 using Actors.Operations;
 
 namespace Actors.Tool;
 
-/// <summary>The grains that an erasure means: some ids, and the grains of any type that have some keys.</summary>
+/// <summary>The grains that an erasure means: some ids, and the grains whose keys match some terms.</summary>
 /// <param name="ids">As Orleans writes them.</param>
-/// <param name="keys">As a person types them.</param>
+/// <param name="terms">A part or a prefix selects grains only in the named types.</param>
+/// <param name="types">The only types in which the terms select grains; empty for all.</param>
 /// <param name="classes">Tell how a type writes its keys.</param>
-internal sealed class ErasedGrains(IReadOnlySet<string> ids, IReadOnlySet<string> keys, IReadOnlyList<GrainClass> classes)
+internal sealed class ErasedGrains(IReadOnlySet<string> ids, KeyTerms terms, IReadOnlySet<string> types, IReadOnlyList<GrainClass> classes)
 {
-    /// <summary>The typed keys by each form that Orleans may give them.</summary>
-    private readonly ILookup<string, string> _typed = keys.SelectMany(FormsOf, (key, form) => (key, form))
-        .ToLookup(each => each.form, each => each.key);
-
     public IReadOnlySet<string> Ids => ids;
 
-    public IReadOnlySet<string> Keys => keys;
+    public KeyTerms Terms => terms;
+
+    public IReadOnlySet<string> Types => types;
 
     /// <summary>The grains that may be active without any stored trace: the ids, and a grain for each key in each running class.</summary>
     public IEnumerable<string> Possible =>
         ids.Union(
             from grainClass in classes
             where !grainClass.Type.Contains('`')
-            from key in keys
-            from form in FormsOf(key)
-            where Means(key, form, grainClass.Key) == true
+            from term in terms.All
+            where term.Reach is not KeyReach.Prefix && Selects(term, grainClass.Type)
+            from form in KeyTerms.FormsOf(term.Text, grainClass.Key)
             select $"{grainClass.Type}/{form}"
         );
 
     /// <summary>The same classes, and only these grains.</summary>
-    public ErasedGrains Only(IEnumerable<string> grains) => new(grains.ToHashSet(), new HashSet<string>(), classes);
+    public ErasedGrains Only(IEnumerable<string> grains) => new(grains.ToHashSet(), new([]), new HashSet<string>(), classes);
+
+    /// <summary>The grains to erase after a search has found some. A number stays in the type in which it was found: a grain of another
+    /// type may get the number at any time.</summary>
+    public ErasedGrains Around(IReadOnlyCollection<string> found)
+    {
+        var numbered = NumbersIn(found).Select(type => type.Key).ToHashSet();
+        return Only(Possible.Where(grain => NumbersIn([grain]).All(type => numbered.Contains(type.Key))).Union(found));
+    }
+
+    /// <summary>The numbers that select some of these grains although no type is named, by the types of the grains.</summary>
+    public ILookup<string, KeyTerm> NumbersIn(IEnumerable<string> grains) =>
+        (
+            from grain in grains
+            where types.Count == 0 && !ids.Contains(grain)
+            from term in TermsOf(grain)
+            where term.IsNumber
+            select (Type: TypeOf(grain), Term: term)
+        )
+            .Distinct()
+            .ToLookup(each => each.Type, each => each.Term);
 
     public GrainClass? ClassOf(string grain) => GrainClass.Of(grain, classes);
 
-    /// <summary>Whether a stored id is meant. Null if only its class could tell: <c>cart/42</c> has the text 42, or the number
-    /// 66.</summary>
-    public bool? Has(string grain)
-    {
-        if (ids.Contains(grain))
-            return true;
-        var form = keys.Count == 0 ? "" : KeyOf(grain);
-        var answers = _typed[form].Select(key => Means(key, form, ClassOf(grain)?.Key)).ToList();
-        return answers.Contains(true) ? true
-            : answers.Contains(null) ? null
-            : false;
-    }
+    public bool HasClass(string type) => classes.Any(each => each.Type == type);
 
-    /// <summary>Whether an id is that of a typed key.</summary>
-    public bool HasKey(string grain, string key) => FormsOf(key).Contains(KeyOf(grain));
+    /// <summary>Without type arguments.</summary>
+    public string TypeOf(string grain) => ClassOf(grain)?.Type ?? grain.Split('/', '[')[0];
+
+    /// <summary>Whether a stored id is meant; null if only its class could tell.</summary>
+    public bool? Has(string grain) =>
+        ids.Contains(grain) || TermsOf(grain).Any() ? true
+        : MatchesOf(grain).Any(match => Selects(match, grain)) ? null
+        : false;
+
+    /// <summary>The terms that select a grain.</summary>
+    public IEnumerable<KeyTerm> TermsOf(string grain) =>
+        from match in MatchesOf(grain)
+        where match.IsCertain && Selects(match, grain)
+        select match.Typed;
+
+    /// <summary>The terms in the key of a grain, whether they select it or not. The list of a stream is not the application's
+    /// grain.</summary>
+    public IEnumerable<KeyMatch> MatchesOf(string grain) =>
+        terms.All.Count == 0 || grain.StartsWith(SubscriptionLists.ListType + "/", StringComparison.Ordinal)
+            ? []
+            : terms.FindIn(GrainNames.KeyOf(grain, ClassOf(grain)), ClassOf(grain)?.Key);
 
     /// <summary>The keys of the streams that are named after one of some grains, as those of implicit subscriptions are. A stream has a
     /// number in decimal.</summary>
     public HashSet<string> StreamKeysOf(IEnumerable<string> grains) =>
         [
-            .. keys,
+            .. from term in terms.All
+            where term.Reach is KeyReach.Key
+            select term.Text,
             .. from grain in grains
-            let key = KeyOf(grain)
+            let key = GrainNames.KeyOf(grain, ClassOf(grain))
             from form in (string?[])
                 [
                     ClassOf(grain)?.Key is GrainKeyKind.Number && long.TryParse(key, NumberStyles.HexNumber, null, out var number)
@@ -67,27 +97,7 @@ internal sealed class ErasedGrains(IReadOnlySet<string> ids, IReadOnlySet<string
             select form,
         ];
 
-    private static IEnumerable<string> FormsOf(string key) =>
-        new[] { key, GrainKeys.OfNumber(key), GrainKeys.OfGuid(key), Guid.TryParse(key, out var guid) ? $"{guid}" : null }
-            .OfType<string>()
-            .Distinct();
+    private bool Selects(KeyMatch match, string grain) => match.Needed == match.Typed && Selects(match.Typed, TypeOf(grain));
 
-    private static bool? Means(string key, string form, GrainKeyKind? kind) =>
-        kind switch
-        {
-            GrainKeyKind.Number => form == GrainKeys.OfNumber(key),
-            GrainKeyKind.Guid => form == GrainKeys.OfGuid(key),
-            _ when GrainKeys.OfGuid(key) is not null => true,
-            GrainKeyKind.Text => form == key,
-            _ when GrainKeys.OfNumber(key) is { } number => number == key ? true : null,
-            _ => GrainKeys.OfHexadecimal(key) == key ? null : true,
-        };
-
-    /// <summary>A type ends after its class's name, after its type arguments, or else at the first slash.</summary>
-    private string KeyOf(string grain)
-    {
-        var slash = grain.IndexOf('/', ClassOf(grain)?.Type.Length ?? 0);
-        var isGeneric = slash > 0 && grain.AsSpan(0, slash).Contains('[');
-        return grain[(isGeneric && grain.IndexOf("]/", StringComparison.Ordinal) is > 0 and var end ? end + 2 : slash + 1)..];
-    }
+    private bool Selects(KeyTerm term, string type) => types.Contains(type) || (types.Count == 0 && term.Reach is KeyReach.Key);
 }

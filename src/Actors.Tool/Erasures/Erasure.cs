@@ -4,13 +4,17 @@ namespace Actors.Tool;
 
 /// <summary>Carries out an <see cref="ErasurePlan"/>. An activation may store something before it ends, so it searches again if a grain was
 /// active. Each step may be repeated.</summary>
+/// <param name="wait">How long a round waits for the end of activations.</param>
 /// <param name="tell">Gets the progress.</param>
-internal sealed class Erasure(ILiveData data, IClusterAccess cluster, Action<string> tell, CancellationToken cancellationToken)
+internal sealed class Erasure(ILiveData data, IClusterAccess cluster, TimeSpan wait, TimeProvider time, Action<string> tell, CancellationToken cancellationToken)
 {
     private const int RoundsMax = 3,
         ConflictsMax = 8;
 
     private readonly HashSet<GrainStateId> _refused = [];
+
+    /// <summary>The grains for which it has stopped waiting.</summary>
+    private readonly HashSet<string> _busy = [];
 
     /// <summary>What it has removed.</summary>
     public HashSet<ErasedItem> Erased { get; } = [];
@@ -24,7 +28,8 @@ internal sealed class Erasure(ILiveData data, IClusterAccess cluster, Action<str
     public async Task RunAsync(ErasedGrains grains, ErasurePlan plan)
     {
         var streams = plan.Streams;
-        grains = grains.Only(grains.Possible.Union(plan.Grains));
+        grains = grains.Around([.. plan.Grains]);
+        plan.Absent.RemoveWhere(id => !grains.Ids.Contains($"{id.Grain}"));
         for (var round = 1; await RemoveAsync(grains, plan); round++)
         {
             plan = await new ErasureSearch(data, cluster, grains, tell, cancellationToken).RunAsync();
@@ -64,16 +69,42 @@ internal sealed class Erasure(ILiveData data, IClusterAccess cluster, Action<str
             wasActive |= await ClearAsync(id);
             tell($"Clearing the states: {Count(plan.States.Count + plan.Absent.Count)}.");
         }
-        done = 0;
-        foreach (var grain in grains.Ids)
-        {
-            wasActive |= await cluster.CallAsync(ErasureOperations.Deactivate, new(grain), cancellationToken);
-            tell($"Deactivating the grains: {Count(grains.Ids.Count)}.");
-        }
+        wasActive |= await EndAsync([.. grains.Ids.Except(_busy)]);
         Erased.UnionWith(plan.Items.Where(item => item.Storage is null));
         return wasActive;
 
         string Count(int all) => $"{++done:N0} of {all:N0}";
+    }
+
+    /// <summary>Waits until the grains have deactivated. A node waits only for some seconds, and a longer call may still write.</summary>
+    /// <returns>Whether a grain was active.</returns>
+    private async Task<bool> EndAsync(List<string> grains)
+    {
+        var active = await DeactivateAsync(grains, at => $"Deactivating the grains: {at + 1:N0} of {grains.Count:N0}.");
+        var (wasActive, began) = (active.Count > 0, time.GetTimestamp());
+        for (var isLate = false; active.Count > 0 && !isLate; isLate = time.GetElapsedTime(began) >= wait)
+            active = await DeactivateAsync(active, at => VisibleText.InLine($"Waiting for the calls of {active[at]} to end."));
+        _busy.UnionWith(active);
+        Left.UnionWith(
+            active.Select(grain =>
+                $"{grain} is still active, or its silo does not answer, so it may store data again. Stop its callers, and run the command "
+                + "again. For long calls, raise --wait."
+            )
+        );
+        return wasActive;
+    }
+
+    /// <returns>The grains that were active.</returns>
+    private async Task<List<string>> DeactivateAsync(List<string> grains, Func<int, string> progress)
+    {
+        var active = new List<string>();
+        foreach (var (at, grain) in grains.Index())
+        {
+            tell(progress(at));
+            if (await cluster.CallAsync(ErasureOperations.Deactivate, new(grain), cancellationToken))
+                active.Add(grain);
+        }
+        return active;
     }
 
     /// <summary>Clears whichever version the state has.</summary>

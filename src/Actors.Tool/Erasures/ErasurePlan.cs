@@ -3,8 +3,10 @@ using Actors.Operations;
 namespace Actors.Tool;
 
 /// <summary>What the cluster has of some grains.</summary>
-internal sealed class ErasurePlan
+internal sealed class ErasurePlan(ErasedGrains grains)
 {
+    public NearMatches Near { get; } = new(grains);
+
     public HashSet<GrainStateId> States { get; } = [];
 
     /// <summary>The states that the grains could have. Their clear blocks a failed first write, which no list shows.</summary>

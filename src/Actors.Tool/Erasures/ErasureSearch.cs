@@ -14,7 +14,7 @@ internal sealed class ErasureSearch(
     CancellationToken cancellationToken
 )
 {
-    private readonly ErasurePlan _plan = new();
+    private readonly ErasurePlan _plan = new(grains);
 
     public async Task<ErasurePlan> RunAsync()
     {
@@ -23,13 +23,15 @@ internal sealed class ErasureSearch(
         await FindRemindersAsync();
         await FindSubscriptionsAsync();
         await FindUnlistedAsync();
+        if (grains.Terms.All.Count > 0)
+            await FindNamesAsync();
         return _plan;
     }
 
     private async Task FindStatesAsync()
     {
         var (read, queries) = (0L, grains.Ids.Select(id => new StateQuery { Prefix = id, IsExact = true }));
-        foreach (var query in grains.Keys.Count > 0 ? [new StateQuery()] : queries)
+        foreach (var query in grains.Terms.All.Count > 0 ? [new StateQuery()] : queries)
         {
             await foreach (var page in ReadAsync(data.Of(query, withBytes: false)))
             {
@@ -50,7 +52,7 @@ internal sealed class ErasureSearch(
         );
         try
         {
-            foreach (var prefix in grains.Keys.Count > 0 ? [""] : types)
+            foreach (var prefix in grains.Terms.All.Count > 0 ? [""] : types)
             {
                 await foreach (var page in ReadAsync(ReminderCommands.Of(data, prefix)))
                 {
@@ -110,6 +112,28 @@ internal sealed class ErasureSearch(
         }
     }
 
+    /// <summary>Searches the names of what belongs to no grain.</summary>
+    private async Task FindNamesAsync()
+    {
+        var read = 0L;
+        await foreach (var page in ReadAsync(RegisterListCommand.Of(data, "")))
+        {
+            foreach (var register in page.Items)
+                _plan.Near.AddRegister(register.Key.Value);
+            tell($"Searching the registers: {read += page.Items.Count:N0} read.");
+        }
+        foreach (var item in (await cluster.CallAsync(MapOperations.List, new("", int.MaxValue), cancellationToken)).Items)
+            _plan.Near.AddItem(item.Key);
+        try
+        {
+            Array.ForEach(await cluster.CallAsync(ErasureOperations.ListLocks, new(), cancellationToken), _plan.Near.AddLock);
+        }
+        catch (RefusedException refusal) when (refusal.IsNotFound)
+        {
+            _plan.Left.Add("The locks are not searched, because the node runs 0.9. Name an upgraded node in --node.");
+        }
+    }
+
     private async Task CheckAsync(GrainStateId id)
     {
         var result = await data.ChangeStateAsync(new(id, Bytes: null, ETag: null, IsDryRun: true), cancellationToken);
@@ -124,6 +148,8 @@ internal sealed class ErasureSearch(
         var isMeant = grains.Has(grain);
         if (isMeant is null)
             _plan.Left.Add($"{grain} may have that key, or another number in hexadecimal. Start a silo with its class, or give its id.");
+        else if (isMeant == false)
+            _plan.Near.AddGrain(grain);
         return isMeant == true;
     }
 

@@ -8,7 +8,11 @@ namespace Actors.Tool;
 /// <param name="Subject">The states, for people.</param>
 /// <param name="File">The undo file that it leaves.</param>
 /// <param name="Run">Does it.</param>
-internal sealed record RevertCall(string Subject, string File, Func<RevertJob, Task<RevertSummary>> Run, bool UndoErasures = false);
+internal sealed record RevertCall(string Subject, string File, Func<RevertJob, Task<RevertSummary>> Run, bool UndoErasures = false)
+{
+    /// <summary>The grains as they were typed, perhaps with <c>0x</c>; null if a file has them.</summary>
+    public string? Grains { get; init; }
+}
 
 /// <summary>Shows the plan of a revert or an undo, asks, and tells the result.</summary>
 internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall call)
@@ -18,7 +22,7 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
     private string UndoCommand => CommandFor("undo");
 
     /// <summary>Gives a command the options of a run, and its body.</summary>
-    public static Command Handle(DataAccess access, ToolCommand command, Func<ParseResult, RevertCall> read)
+    public static Command Handle(DataAccess access, ToolCommand command, Func<ParseResult, NumberKeys, Task<RevertCall>> read)
     {
         var dryRun = Flag("--dry-run", "Show the plan, and change nothing.");
         var yes = Flag("--yes", "Do not ask for confirmation.");
@@ -28,7 +32,7 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
             "Nothing is lost, but some states may be changed. Run the same command again: it continues with the remaining states.";
         return access.Live(command, async (parsed, data, cancellationToken) =>
         {
-            var (runner, call) = (access.Runner, read(parsed));
+            var (runner, call) = (access.Runner, await read(parsed, new(data, cancellationToken)));
             if (call.File is "" or FileArguments.Standard)
                 throw new UsageException("The undo file needs a name.");
             var dialog = new RevertDialog(runner, parsed, call);
@@ -216,20 +220,12 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
         CommandFor(
             "revert",
             [
-                .. uncertain.Arguments,
+                call.Grains ?? uncertain.Arguments[0],
+                .. uncertain.Arguments.Skip(1),
                 .. ((string[])["--skip-refused", "--force"]).Where(parsed.GetValue<bool>),
                 .. parsed.GetValue<string>("--undo-file") is null ? [] : (string[])["--undo-file", $"{Path.GetFullPath(call.File)}.rest"],
             ]
         );
 
-    /// <summary>A command that reaches the same cluster.</summary>
-    private string CommandFor(string verb, string[] arguments)
-    {
-        var given =
-            from option in parsed.RootCommandResult.Command.Options
-            where option.ValueType != typeof(bool)
-            from token in parsed.GetResult(option)?.Tokens ?? []
-            select $" {option.Name} {ShellText.Quote(token.Value)}";
-        return $"actors state {verb} {ShellText.Join(arguments)}{string.Concat(given)}";
-    }
+    private string CommandFor(string verb, string[] arguments) => NextCommand.Of(parsed, ["state", verb, .. arguments]);
 }

@@ -47,7 +47,7 @@ internal static class StateRevertCommands
         Option[] planning = [to, until, backup, timeline, bringBack, file];
         foreach (var option in planning.Append(resume))
             command.Add(option);
-        return RevertDialog.Handle(access, command, parsed =>
+        return RevertDialog.Handle(access, command, async (parsed, numbers) =>
         {
             var query = selection.QueryOf(parsed);
             if (parsed.GetValue(resume) is { } unfinished)
@@ -56,7 +56,8 @@ internal static class StateRevertCommands
                     : new("the states of the file", unfinished, job => job.ResumeAsync(unfinished));
             if (query.Prefix.Length == 0 || parsed.GetValue(to) is not { } moment || parsed.GetValue(backup) is not { } backups)
                 throw new UsageException("Name the grains, the time and the backups, as in: state revert cart --to 14:02 --backup DIR.");
-            var line = parsed.GetValue(timeline);
+            var (typed, line) = (query.Prefix, parsed.GetValue(timeline));
+            query = await numbers.RequireOneAsync(query);
             var revert = new StateRevert
             {
                 States = query,
@@ -74,7 +75,7 @@ internal static class StateRevertCommands
             };
             var path = parsed.GetValue(file) ?? FileFor(query);
             var grains = query.IsExact ? query.Prefix : $"all grains whose ids begin with '{query.Prefix}'";
-            return new(grains, path, job => job.RevertAsync(revert, path));
+            return new(grains, path, job => job.RevertAsync(revert, path)) { Grains = typed };
         });
     }
 
@@ -95,10 +96,10 @@ internal static class StateRevertCommands
             file,
             bringBack,
         };
-        return RevertDialog.Handle(access, command, parsed =>
+        return RevertDialog.Handle(access, command, (parsed, _) =>
         {
             var path = parsed.GetRequiredValue(file);
-            return new($"the writes of '{path}'", RevertJob.RedoOf(path), job => job.UndoAsync(path), parsed.GetValue(bringBack));
+            return Task.FromResult<RevertCall>(new($"the writes of '{path}'", RevertJob.RedoOf(path), job => job.UndoAsync(path), parsed.GetValue(bringBack)));
         });
     }
 

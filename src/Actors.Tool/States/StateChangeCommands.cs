@@ -43,14 +43,15 @@ internal static class StateChangeCommands
             command.Add(option);
         return access.Live(command, async (parsed, data, cancellationToken) =>
         {
-            var (query, search, etag) = (selection.QueryOf(parsed), new StateSearch(data, cancellationToken), parsed.GetValue(ifETag));
+            var (typed, search, etag) = (selection.QueryOf(parsed), new StateSearch(data, cancellationToken), parsed.GetValue(ifETag));
             if (etag is not null && parsed.GetValue(ifAbsent))
                 throw new UsageException("The conditions exclude each other: use --if-etag or --if-absent.");
+            var query = await new NumberKeys(data, cancellationToken).RequireOneAsync(typed);
             // Before the input: what the grain writes while a pipe works on its state must be a conflict.
             var present = await FindOneAsync(search, query, withBytes: true);
             var input = await StateInput.ReadAsync(parsed.GetValue(value), access.Runner.Terminal, cancellationToken);
             var bytes = input.ToStored(present?.Bytes, parsed.GetValue(raw));
-            if (present is null && !parsed.GetValue(ifAbsent) && await FindMeantAsync(search, query) is { } meant)
+            if (present is null && !parsed.GetValue(ifAbsent) && await FindMeantAsync(search, typed) is { } meant)
                 return Answer.Failure(
                     ExitCode.Lost,
                     "missing",
@@ -60,7 +61,7 @@ internal static class StateChangeCommands
             var id = present?.Id ?? await NewIdAsync(search, query, mayBeFirst: parsed.GetValue(ifAbsent));
             return await ChangeAsync(
                 data,
-                search,
+                await search.FindNumberWarningAsync(typed.Prefix),
                 new(id, bytes, parsed.GetValue(ifAbsent) ? null : etag ?? present?.ETag)
                 {
                     MayHaveMore = parsed.GetValue(raw),
@@ -89,7 +90,8 @@ internal static class StateChangeCommands
         command.Add(ignore);
         return access.Live(command, async (parsed, data, cancellationToken) =>
         {
-            var (query, search) = (selection.QueryOf(parsed), new StateSearch(data, cancellationToken));
+            var (typed, search) = (selection.QueryOf(parsed), new StateSearch(data, cancellationToken));
+            var query = await new NumberKeys(data, cancellationToken).RequireOneAsync(typed);
             var present = await FindOneAsync(search, query, withBytes: false);
             if (present is null && parsed.GetValue(ifETag) is null)
             {
@@ -104,7 +106,8 @@ internal static class StateChangeCommands
             if (present is null)
                 return await search.MissingAsync(query);
             var clear = new StateChange(present.Id, Bytes: null, parsed.GetValue(ifETag) ?? present.ETag);
-            return await ChangeAsync(data, search, clear with { IgnoresTransactions = parsed.GetValue(ignore) }, cancellationToken);
+            var warning = await search.FindNumberWarningAsync(typed.Prefix);
+            return await ChangeAsync(data, warning, clear with { IgnoresTransactions = parsed.GetValue(ignore) }, cancellationToken);
         });
     }
 
@@ -178,9 +181,8 @@ internal static class StateChangeCommands
         return query.Storage is { } storage ? new(grain, state, storage) : new(grain, state);
     }
 
-    private static async Task<Answer> ChangeAsync(ILiveData data, StateSearch search, StateChange change, CancellationToken token)
+    private static async Task<Answer> ChangeAsync(ILiveData data, string? warning, StateChange change, CancellationToken token)
     {
-        var warning = await search.FindNumberWarningAsync($"{change.Id.Grain}");
         var result = await data.ChangeStateAsync(change, token);
         var outcome = $"{result.Outcome}".ToLowerInvariant();
         if (result.Outcome is StateChangeOutcome.Conflict or StateChangeOutcome.Refused)

@@ -15,7 +15,7 @@ internal static class StateExportCommand
                 + "export of the cluster is not a snapshot; one of a backup is. Exit code 1, after all other states, if one is damaged.",
             "state export --output states.jsonl",
             "state export cart --plain | jq .plain",
-            "state export cart/ada --exact --backup /backups/monday | actors state import --overwrite"
+            "state export cart/ada --exact --backup /backups/monday | actors state import --overwrite --bring-back"
         );
         var selection = StateSelection.OfManyGrains(command);
         var output = ToolCommand.NewOutput();
@@ -25,7 +25,8 @@ internal static class StateExportCommand
         command.EndsWithReader = parsed => parsed.GetValue(output) is null or FileArguments.Standard;
         return access.Stored(command, async (parsed, data, cancellationToken) =>
         {
-            var (terminal, query, isShown) = (access.Runner.Terminal, selection.QueryOf(parsed), !access.Runner.AsJson(parsed));
+            var (terminal, isShown) = (access.Runner.Terminal, !access.Runner.AsJson(parsed));
+            var query = await new NumberKeys(data, cancellationToken).ResolveAsync(selection.QueryOf(parsed));
             var export = new Export(data.Of(query, withBytes: true), terminal.Error, parsed.GetValue(plain));
             var file = command.EndsWithReader(parsed) ? null : parsed.GetValue(output);
             if (file is null)

@@ -26,13 +26,14 @@ internal static class StateGetCommand
         command.AddOutput();
         return access.Stored(command, async (parsed, data, cancellationToken) =>
         {
-            var (terminal, query, search) = (access.Runner.Terminal, selection.QueryOf(parsed), new StateSearch(data, cancellationToken));
+            var (terminal, typed, search) = (access.Runner.Terminal, selection.QueryOf(parsed), new StateSearch(data, cancellationToken));
+            var query = await new NumberKeys(data, cancellationToken).ResolveAsync(typed);
             var (states, asJson) = (await search.FindAsync(query, withBytes: true), access.Runner.AsJson(parsed));
             if (states.Count == 0)
                 return await search.MissingAsync(query);
             if (states.Count > 1 && !asJson && !terminal.IsOutputTerminal)
                 throw StateSearch.Several(query.Prefix, StateSearch.NamesOf(states));
-            if (!asJson && await search.FindNumberWarningAsync(query.Prefix) is { } warning)
+            if (!asJson && await search.FindNumberWarningAsync(typed.Prefix) is { } warning)
                 terminal.Error.WriteLine(warning);
             if (asJson)
                 new StateLines(StateLines.OutputOf(terminal), parsed.GetValue(plain)).Write(states);

@@ -15,10 +15,10 @@ internal static class StateListCommand
         );
         var selection = StateSelection.OfManyGrains(command);
         var options = new ListOptions(access.Runner, command);
-        return access.Stored(command, (parsed, data, cancellationToken) =>
+        return access.Stored(command, async (parsed, data, cancellationToken) =>
         {
-            var query = selection.QueryOf(parsed);
-            return options.PrintAsync(
+            var query = await new NumberKeys(data, cancellationToken).ResolveAsync(selection.QueryOf(parsed));
+            return await options.PrintAsync(
                 parsed,
                 data.Of(query, withBytes: false),
                 new ListForm<StoredState>(

@@ -9,6 +9,8 @@ internal sealed class FakeData : ILiveData
     private readonly SortedDictionary<string, StoredState> _states = new(StringComparer.Ordinal);
     private int _versions;
 
+    public GrainClass[] Classes { get; set; } = [];
+
     public List<DecidedRegister> Registers { get; } = [];
 
     public List<ReminderStatus> Reminders { get; } = [];
@@ -100,7 +102,7 @@ internal sealed class FakeData : ILiveData
         return Task.FromResult(new ReminderPage([.. all.Skip(at).Take(1)], at + 1 < all.Count ? $"{at + 1}" : null, all.Count));
     }
 
-    public Task<GrainClass[]> ListClassesAsync(CancellationToken cancellationToken) => Task.FromResult<GrainClass[]>([]);
+    public Task<GrainClass[]> ListClassesAsync(CancellationToken cancellationToken) => Task.FromResult(Classes);
 
     public Task<bool> RemoveReminderAsync(string grain, string name, CancellationToken cancellationToken) =>
         Task.FromResult(Reminders.RemoveAll(each => each.Grain == grain && each.Name == name) > 0);

@@ -131,7 +131,8 @@ public sealed class ListTests : DataTests
             StringComparison.Ordinal
         );
         await ExpectAsync(0, "reminder list CartGrain", "cart/2A has 'expire'");
-        await ExpectAsync(1, "reminder remove cart/42 expire", "cart/2A has 'expire'");
+        await ExpectAsync(1, "reminder remove cart/42 expire", "write cart/0x2A");
+        await ExpectAsync(1, "reminder remove CartGrain/42 expire", "cart/2A has 'expire'");
         await ExpectAsync(1, "reminder remove cart/2A expiry", "The grain has 'expire', 'mail'.");
         await ExpectAsync(0, "reminder remove cart/2A expire");
         var (_, json) = await Tool.RunJsonAsync("reminder", "list");

@@ -1,3 +1,4 @@
+using Actors.Log.Locks;
 using Actors.Protocol.Register;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -22,7 +23,7 @@ public sealed class RealDataTests(RealDataTests.Application application) : DataT
         await HasAsync("tea");
         await ExpectAsync(0, "state clear cart/2A");
         await HasAsync("");
-        Assert.Equal(0, await Tool.PipeAsync(["state", "export", "cart/2A", "--exact", "--backup", backup], "state", "import"));
+        Assert.Equal(0, await Tool.PipeAsync(["state", "export", "cart/2A", "--exact", "--backup", backup], "state", "import", "--bring-back"));
         await HasAsync("tea");
 
         Task HasAsync(string items) => Eventually.IsAsync($"the cart has '{items}'", async () => await cart.ListAsync() == items);
@@ -64,20 +65,24 @@ public sealed class RealDataTests(RealDataTests.Application application) : DataT
     }
 
     [Fact]
-    public async Task An_import_that_keeps_what_is_newer_undoes_no_erasure()
+    public async Task An_import_undoes_an_erasure_only_on_request()
     {
         var cart = Connect().GetGrain<ICartGrain>(0xE1);
         await cart.AddAsync("tea");
         await ExpectAsync(0, $"state export cart/E1 --output {PathOf("export")}");
         await ExpectAsync(0, "state clear cart/E1");
 
+        await File.WriteAllTextAsync(PathOf("edited"), """{"grain":"cart/E1","state":"items","value":{"Items":["milk"]}}""");
+        foreach (var import in (string[])[PathOf("export"), $"{PathOf("export")} --overwrite", PathOf("edited")])
+            await ExpectAsync(1, $"state import {import}", "cleared: 1 state", "--bring-back");
         await ExpectAsync(0, $"state import {PathOf("export")} --keep-newer", "cleared: 1 state", "stay absent");
         await ExpectAsync(0, $"state import {PathOf("export")} --keep-newer --create-uncertain", "cleared: 1 state", "stay absent");
         await ExpectAsync(0, "compact");
         await ExpectAsync(0, $"state import {PathOf("export")} --keep-newer", "uncertain: 1 state", "stay absent");
+        await ExpectAsync(1, $"state import {PathOf("export")}", "uncertain: 1 state", "stay absent");
 
         Assert.Equal("", await cart.ListAsync());
-        await ExpectAsync(0, $"state import {PathOf("export")}", "undoes an erasure");
+        await ExpectAsync(0, $"state import {PathOf("export")} --bring-back", "undoes an erasure");
         Assert.Equal("tea", await cart.ListAsync());
     }
 
@@ -160,6 +165,18 @@ public sealed class RealDataTests(RealDataTests.Application application) : DataT
         Assert.Single((await Tool.RunJsonAsync("erase", "cart/7100", "--dry-run")).Json.GetProperty("warnings").EnumerateArray());
         await ExpectAsync(1, "erase --key 28928 --key ada\r --dry-run", "left:", "ends with white space (U+000D)");
         Assert.DoesNotContain("warning:", Tool.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_erasure_names_the_locks_that_are_held_or_still_in_the_log()
+    {
+        Connect();
+        var token = TestContext.Current.CancellationToken;
+        await using var locks = new LockService(application.Services.GetRequiredService<IRegisters>());
+        await (await locks.AcquireAsync("export/zoe", cancellationToken: token)).DisposeAsync();
+        await using var held = await locks.AcquireAsync("zoe:mail", cancellationToken: token);
+
+        await ExpectAsync(1, "erase --key zoe --dry-run", "left: The locks export/zoe, zoe:mail ");
     }
 
     [Fact]

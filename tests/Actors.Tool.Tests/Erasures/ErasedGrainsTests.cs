@@ -47,5 +47,5 @@ public sealed class ErasedGrainsTests
         Assert.Equal(["42"], Of("ada").Only([]).StreamKeysOf(["cart/2A"]));
     }
 
-    private static ErasedGrains Of(string key) => new(new HashSet<string>(), new HashSet<string> { key }, Classes);
+    private static ErasedGrains Of(string key) => new(new HashSet<string>(), new([new(KeyReach.Key, key)]), new HashSet<string>(), Classes);
 }
