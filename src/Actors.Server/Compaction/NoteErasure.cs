@@ -54,12 +54,7 @@ internal sealed class NoteErasure(IServiceProvider services, [OwnClock] TimeProv
     /// <summary>The readers that have not passed a note, for people; empty if there are none.</summary>
     private static Task<string> FindLateAsync(PaxosNode node, long upto) =>
         node.AskAcceptorsAsync(acceptors =>
-            string.Join(
-                " and ",
-                from reader in acceptors.OpenNotes().Readers
-                where reader.Value.Number < upto
-                select NameOf(reader.Key)
-            )
+            string.Join(" and ", from reader in acceptors.OpenNotes().Readers where reader.Value.Number < upto select NameOf(reader.Key))
         );
 
     private static string NameOf(string reader) =>

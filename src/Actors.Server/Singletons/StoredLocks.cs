@@ -17,9 +17,9 @@ internal static class StoredLocks
     {
         var names = (await locks.Of(Service).Leases.FindHeldAsync(_ => true, cancellationToken)).ToHashSet();
         await foreach (var page in silo.PagesAsync(RangeKind.Rows, $"{KeySpace.Log}{Service}/0", cancellationToken))
-            foreach (var (key, row) in page.Registers)
-                if (SlotKey.TryParse(key, out var slot) && slot.Log == Service && row.Held is { } held)
-                    names.UnionWith(SlotBatch.Decode(held.Value).Entries.Select(NameOf).OfType<string>());
+        foreach (var (key, row) in page.Registers)
+            if (SlotKey.TryParse(key, out var slot) && slot.Log == Service && row.Held is { } held)
+                names.UnionWith(SlotBatch.Decode(held.Value).Entries.Select(NameOf).OfType<string>());
         return [.. names.Where(name => name != "")];
     }
 

@@ -81,9 +81,7 @@ internal sealed class ErasedGrains(IReadOnlySet<string> ids, KeyTerms terms, IRe
     /// number in decimal.</summary>
     public HashSet<string> StreamKeysOf(IEnumerable<string> grains) =>
         [
-            .. from term in terms.All
-            where term.Reach is KeyReach.Key
-            select term.Text,
+            .. from term in terms.All where term.Reach is KeyReach.Key select term.Text,
             .. from grain in grains
             let key = GrainNames.KeyOf(grain, ClassOf(grain))
             from form in (string?[])

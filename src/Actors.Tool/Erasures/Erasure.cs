@@ -6,7 +6,14 @@ namespace Actors.Tool;
 /// active. Each step may be repeated.</summary>
 /// <param name="wait">How long a round waits for the end of activations.</param>
 /// <param name="tell">Gets the progress.</param>
-internal sealed class Erasure(ILiveData data, IClusterAccess cluster, TimeSpan wait, TimeProvider time, Action<string> tell, CancellationToken cancellationToken)
+internal sealed class Erasure(
+    ILiveData data,
+    IClusterAccess cluster,
+    TimeSpan wait,
+    TimeProvider time,
+    Action<string> tell,
+    CancellationToken cancellationToken
+)
 {
     private const int RoundsMax = 3,
         ConflictsMax = 8;

@@ -133,7 +133,11 @@ internal static class StateImportCommand
     private static string CountsOf(Import import, string created, string replaced, string overwritten, string left) =>
         $"{import.CountOf(ImportStep.Create):N0} {created}, {import.CountOf(ImportStep.Replace):N0} {replaced}, "
         + (import.CountOf(ImportStep.Overwrite) is > 0 and var lost ? $"{lost:N0} newer {overwritten}, " : "")
-        + (import.CountOf(ImportStep.Leave) - import.ClearedLeft - import.UncertainLeft is > 0 and var kept ? $"{kept:N0} newer {left}, " : "")
+        + (
+            import.CountOf(ImportStep.Leave) - import.ClearedLeft - import.UncertainLeft is > 0 and var kept
+                ? $"{kept:N0} newer {left}, "
+                : ""
+        )
         + (import.ClearedLeft > 0 ? $"{import.ClearedLeft:N0} cleared {left}, " : "")
         + (import.UncertainLeft > 0 ? $"{import.UncertainLeft:N0} uncertain {left}, " : "")
         + $"{import.Unchanged:N0} unchanged";
@@ -159,11 +163,7 @@ internal static class StateImportCommand
             answer = answer.Noting(
                 $"uncertain: {Amounts.Of(import.Uncertain.Count, "state")} of the export may have been erased here, or may be new to this "
                     + "cluster. "
-                    + (
-                        import.UncertainLeft > 0
-                            ? UncertainAdvice
-                            : "The import creates them, which undoes an erasure if there was one."
-                    )
+                    + (import.UncertainLeft > 0 ? UncertainAdvice : "The import creates them, which undoes an erasure if there was one.")
                     + import.Uncertain
             );
         if (import.Rounded.Count > 0)

@@ -99,7 +99,9 @@ internal static class StateRevertCommands
         return RevertDialog.Handle(access, command, (parsed, _) =>
         {
             var path = parsed.GetRequiredValue(file);
-            return Task.FromResult<RevertCall>(new($"the writes of '{path}'", RevertJob.RedoOf(path), job => job.UndoAsync(path), parsed.GetValue(bringBack)));
+            return Task.FromResult<RevertCall>(
+                new($"the writes of '{path}'", RevertJob.RedoOf(path), job => job.UndoAsync(path), parsed.GetValue(bringBack))
+            );
         });
     }
 

@@ -23,7 +23,10 @@ public sealed class RealDataTests(RealDataTests.Application application) : DataT
         await HasAsync("tea");
         await ExpectAsync(0, "state clear cart/2A");
         await HasAsync("");
-        Assert.Equal(0, await Tool.PipeAsync(["state", "export", "cart/2A", "--exact", "--backup", backup], "state", "import", "--bring-back"));
+        Assert.Equal(
+            0,
+            await Tool.PipeAsync(["state", "export", "cart/2A", "--exact", "--backup", backup], "state", "import", "--bring-back")
+        );
         await HasAsync("tea");
 
         Task HasAsync(string items) => Eventually.IsAsync($"the cart has '{items}'", async () => await cart.ListAsync() == items);
