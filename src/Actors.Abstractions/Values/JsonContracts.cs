@@ -28,6 +28,16 @@ internal static class JsonContracts
     /// <summary>Whether a reader gives a member its stored value.</summary>
     public static bool IsRead(this JsonPropertyInfo member) => member.Set is not null || member.AssociatedParameter is not null;
 
+    /// <summary>Whether code of the application runs with the stored values, and so may set any field.</summary>
+    public static bool MayRebuild(this JsonTypeInfo contract) =>
+        contract.OnDeserialized is not null
+        || contract.PreferredPropertyObjectCreationHandling is JsonObjectCreationHandling.Populate
+        || contract.Properties.Any(member =>
+            member.ObjectCreationHandling is JsonObjectCreationHandling.Populate
+            || (member is { Set: not null, AttributeProvider: MemberInfo info } && !ClassFields.IsAutomatic(info))
+        )
+        || (contract.CreateObject is null && contract.Type.GetMethod("<Clone>$", ClassFields.Declared) is null);
+
     /// <summary>The name by which the application knows a field.</summary>
     /// <param name="member">See <see cref="MemberOf"/>.</param>
     public static string NameOf(FieldInfo field, JsonPropertyInfo? member) =>

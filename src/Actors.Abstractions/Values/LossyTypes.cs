@@ -1,7 +1,6 @@
 using System.Collections;
 using System.Reflection;
 using System.Text.Json;
-using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 
 namespace Actors.Values;
@@ -41,7 +40,7 @@ internal sealed class LossyTypes(JsonSerializerOptions options)
             .Where(member => member.AttributeProvider is not FieldInfo field || Varies(field))
             .Select(member => Find(member.PropertyType)?.Inside($".{(member.AttributeProvider as MemberInfo)?.Name}"))
             .FirstOrDefault(each => each is not null)
-            ?? (MayRebuild(contract, parameters) ? null : FindUnread(contract));
+            ?? (contract.MayRebuild() ? null : FindUnread(contract));
     }
 
     private static Difference? FindUnread(JsonTypeInfo contract) =>
@@ -49,16 +48,6 @@ internal sealed class LossyTypes(JsonSerializerOptions options)
             is { } lost
             ? JsonContracts.Unread(lost, contract.MemberOf(lost))
             : null;
-
-    /// <summary>Whether code of the application runs with the stored values, and so may set any field.</summary>
-    private static bool MayRebuild(JsonTypeInfo contract, int parameters) =>
-        contract.OnDeserialized is not null
-        || contract.PreferredPropertyObjectCreationHandling is JsonObjectCreationHandling.Populate
-        || contract.Properties.Any(member =>
-            member.ObjectCreationHandling is JsonObjectCreationHandling.Populate
-            || (member is { Set: not null, AttributeProvider: MemberInfo info } && !ClassFields.IsAutomatic(info))
-        )
-        || (parameters > 0 && contract.Type.GetMethod("<Clone>$", ClassFields.Declared) is null);
 
     /// <summary>A read-only field may be a constant, unless it is a collection to fill. A nullable private field may be a cache.</summary>
     private static bool Varies(FieldInfo field) =>

@@ -26,10 +26,7 @@ internal sealed partial class ValueDifference(JsonSerializerOptions options)
 
     /// <summary>The first difference, with its member and its fix; null if there is none. Values stay out of the text, which goes to
     /// logs.</summary>
-    public string? Find(object? written, object? read) => FindFirst(written, read)?.ToString();
-
-    /// <inheritdoc cref="Find(object, object)"/>
-    public Difference? FindFirst(object? written, object? read) => Find(written, read, field: null, isRead: true);
+    public Difference? Find(object? written, object? read) => Find(written, read, field: null, isRead: true);
 
     /// <summary>Whether the JSON of a value tells all of it, and its fields do not.</summary>
     public static bool IsText(Type type) =>
@@ -98,15 +95,15 @@ internal sealed partial class ValueDifference(JsonSerializerOptions options)
             ? contract?.Kind is JsonTypeInfoKind.Object && ClassFields.PropertyOf(field)?.GetMethod?.IsPublic is true
             : member.IsRead() && member.CustomConverter?.IsBuiltIn() is false;
 
-    /// <summary>The first of some unequal fields that is no cache. The writer has asked each property, which may have filled one, and a
-    /// callback may fill one only after a read.</summary>
+    /// <summary>The first of some unequal fields that is no cache. The writer has asked each property, which may have filled one, and
+    /// the code that a read runs may fill another.</summary>
     private FieldInfo? FindLost(object written, object read, List<FieldInfo> unread, JsonTypeInfo? contract)
     {
         foreach (var member in contract?.Properties ?? [])
             Peek(member, read);
         return unread.Find(field =>
             field.GetValue(written) is var value
-            && (value is not null || contract?.OnDeserialized is null)
+            && (value is not null || ClassFields.IsPublic(field) || contract?.MayRebuild() is not true)
             && Find(value, field.GetValue(read), field, isRead: false) is not null
         );
     }

@@ -71,7 +71,7 @@ internal sealed class ValueJson<T>
                 if (!needsCheck || new ValueDifference(form.Options).Find(value, read(json, Widest.Options)) is not { } difference)
                     return (json, form);
                 if (form == Widest || loss.Text is null)
-                    loss = (difference, null);
+                    loss = ($"{difference}", null);
             }
             catch (Exception exception) when ((isWritten || form != Given) && exception.GetBaseException() is not OutOfMemoryException)
             {

@@ -1,4 +1,5 @@
 using System.Reflection;
+using Actors.Values;
 
 namespace Actors.GrainState.Json;
 
@@ -61,7 +62,7 @@ internal sealed class CollectionFactory<T>
     {
         if (type is { Namespace: Shape.FSharpCollections, Name: "FSharpList`1" })
             return [type.Assembly.GetType($"{type.Namespace}.ListModule")!.GetMethod("OfSeq")!.MakeGenericMethod(typeof(T))];
-        var constructors = type.IsAbstract || type.IsArray ? [] : type.GetConstructors(Member.Declared);
+        var constructors = type.IsAbstract || type.IsArray ? [] : type.GetConstructors(ClassFields.Declared);
         var creators = type is { IsGenericType: true, Namespace: "System.Collections.Immutable" or "System.Collections.Frozen" }
             ? type.Assembly.GetType($"{type.Namespace}.{type.Name.Split('`')[0]}")?.GetMethods() ?? []
             : [];

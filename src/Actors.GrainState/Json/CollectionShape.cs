@@ -2,6 +2,7 @@ using System.Collections;
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
+using Actors.Values;
 using Newtonsoft.Json;
 using Newtonsoft.Json.Serialization;
 
@@ -16,10 +17,10 @@ internal abstract class CollectionShape : Shape
         : base(contract.UnderlyingType)
     {
         (Class, Item) = (ClassOf(contract, item), new(item, contract is JsonDictionaryContract ? null : contract.ItemConverter));
-        var classes = ClassMembers.ClassesOf(Class).ToList();
+        var classes = ClassFields.ClassesOf(Class).ToList();
         IsStack = classes.Any(type => Stacks.Contains(type.IsGenericType ? type.GetGenericTypeDefinition() : type));
         IsPlain =
-            OwnFields is [] && !classes.Any(type => !IsOfFramework(type) && type.GetMethods(Member.Declared).Any(each => each.IsVirtual));
+            OwnFields is [] && !classes.Any(type => !ClassFields.IsOfFramework(type) && type.GetMethods(ClassFields.Declared).Any(each => each.IsVirtual));
     }
 
     /// <summary>The class that a reader makes if nothing names another one.</summary>

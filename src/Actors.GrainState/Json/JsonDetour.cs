@@ -1,4 +1,5 @@
 using System.Reflection;
+using Actors.Values;
 using Newtonsoft.Json;
 
 namespace Actors.GrainState.Json;
@@ -11,8 +12,8 @@ namespace Actors.GrainState.Json;
 internal sealed class JsonDetour(JsonSerializerSettings orleans) : JsonConverter
 {
     // The tokens of a reader round either decimals or doubles, and Json.NET does not show its text.
-    private static readonly FieldInfo? SourceField = typeof(JsonTextReader).GetField("_reader", Member.Declared),
-        TextField = typeof(StringReader).GetField("_s", Member.Declared);
+    private static readonly FieldInfo? SourceField = typeof(JsonTextReader).GetField("_reader", ClassFields.Declared),
+        TextField = typeof(StringReader).GetField("_s", ClassFields.Declared);
 
     [ThreadStatic]
     private static Call? Current;

@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using Actors.Values;
 using Newtonsoft.Json;
 using Newtonsoft.Json.Serialization;
 
@@ -24,8 +25,6 @@ internal enum Access
 /// <summary>A property or field that is stored.</summary>
 internal sealed class Member
 {
-    public const BindingFlags Declared = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
-
     private readonly Func<object, object?>? _get;
     private readonly Action<object, object?>? _set;
 
@@ -57,8 +56,8 @@ internal sealed class Member
         Info = info;
         Default = type.IsValueType && Nullable.GetUnderlyingType(type) is null ? RuntimeHelpers.GetUninitializedObject(type) : null;
         NeedsEscapes = !name.All(each => char.IsAsciiLetterOrDigit(each) || each is '_');
-        var (property, field) = (info as PropertyInfo, FieldOf(info));
-        IsPlain = field is { IsStatic: false } && property?.GetAccessors(nonPublic: true).All(IsGenerated) is not false;
+        var (property, field) = (info as PropertyInfo, ClassFields.FieldOf(info));
+        IsPlain = ClassFields.IsAutomatic(info);
         _get = property is null ? field!.GetValue : property.GetValue;
         // A getter may make its field when it is first asked. If that is an object, it may be a view, and is filled.
         _set =
@@ -153,17 +152,9 @@ internal sealed class Member
 
     public static MemberInfo InfoOf(JsonProperty property) =>
         property
-            .DeclaringType!.GetMember(property.UnderlyingName!, MemberTypes.Field | MemberTypes.Property, Declared | BindingFlags.Static)
+            .DeclaringType!.GetMember(property.UnderlyingName!, MemberTypes.Field | MemberTypes.Property, ClassFields.Declared | BindingFlags.Static)
             .First(info => info is not PropertyInfo indexer || indexer.GetIndexParameters().Length == 0);
-
-    /// <summary>The name in the source code: that of the property or parameter, if the compiler has made the field.</summary>
-    public static string NameOf(MemberInfo field) => field.Name.StartsWith('<') ? field.Name[1..field.Name.LastIndexOf('>')] : field.Name;
 
     /// <summary>A name without the separators of its words. A leading one tells a field from its property.</summary>
     public static string Joined(string name) => string.Concat(name.Where((each, index) => index == 0 || each is not ('_' or '-')));
-
-    private static FieldInfo? FieldOf(MemberInfo info) =>
-        info as FieldInfo ?? info.DeclaringType!.GetField($"<{info.Name}>k__BackingField", Declared);
-
-    private static bool IsGenerated(MethodInfo accessor) => accessor.IsDefined(typeof(CompilerGeneratedAttribute));
 }

@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using Actors.Values;
 using Newtonsoft.Json;
 using Newtonsoft.Json.Serialization;
 
@@ -26,13 +27,13 @@ internal sealed class ObjectShape : Shape
     {
         (Contract, Members) = (contract, [.. ClassMembers.StoredOf(contract, usual)]);
         _members = Members.ToDictionary(member => member.Name);
-        _otherFields = [.. ClassMembers.FieldsOf(Type).Where(field => !Members.Any(member => member.Field == field))];
+        _otherFields = [.. ClassFields.Of(Type).Where(field => !Members.Any(member => member.Field == field))];
         var omitted =
             contract == usual ? [] : usual.Properties.Select(each => each.UnderlyingName).Except(Members.Select(each => each.Info.Name));
         IsOptIn = contract.MemberSerialization is MemberSerialization.OptIn;
         Unstored = [.. _otherFields.Where(field => ClassMembers.MayHaveData(field) && (!IsOptIn || ClassMembers.HasId(field)))];
-        Unstored = [.. Unstored.Where(field => !omitted.Contains(Member.NameOf(field)))];
-        HasPrivateData = !_otherFields.All(ClassMembers.IsTool) || Members.Any(member => member.Access is Access.Marked);
+        Unstored = [.. Unstored.Where(field => !omitted.Contains(ClassFields.NameOf(field)))];
+        HasPrivateData = !_otherFields.All(ClassFields.IsTool) || Members.Any(member => member.Access is Access.Marked);
         // Without private data, a computed value is made of the other members. So a reader needs these first.
         if (!HasPrivateData)
             Members = [.. Members.OrderBy(member => member.Access is Access.Computed)];
@@ -144,7 +145,7 @@ internal sealed class ObjectShape : Shape
     private object[] FindConstants() =>
         HasEquality(Type)
         || _otherFields.Length > 0
-        || !ClassMembers.FieldsOf(Type).All(field => field.IsInitOnly && (field.FieldType.IsValueType || field.FieldType == typeof(string)))
+        || !ClassFields.Of(Type).All(field => field.IsInitOnly && (field.FieldType.IsValueType || field.FieldType == typeof(string)))
             ? []
             :
             [
@@ -194,7 +195,7 @@ internal sealed class ObjectShape : Shape
         contract.CreatorParameters.Count == 0 || (contract.OverrideCreator is null && contract.DefaultCreator is not null)
             ? null
             : contract
-                .UnderlyingType.GetConstructors(Member.Declared)
+                .UnderlyingType.GetConstructors(ClassFields.Declared)
                 .First(constructor =>
                     constructor
                         .GetParameters()

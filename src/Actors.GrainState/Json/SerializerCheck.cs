@@ -1,3 +1,4 @@
+using Actors.Values;
 using Newtonsoft.Json;
 using Newtonsoft.Json.Linq;
 using Orleans.Storage;
@@ -46,7 +47,7 @@ internal sealed class SerializerCheck(IGrainStorageSerializer serializer, StateJ
 
     private static bool Covers(MemberChange change, Loss loss) => change.Member is null || change.Member.Name == loss.Member;
 
-    private static bool IsUnintended(MemberChange change) => change.Member is null || !ClassMembers.IsIgnoredByAny(change.Member.Info);
+    private static bool IsUnintended(MemberChange change) => change.Member is null || !ClassFields.IsIgnoredByAny(change.Member.Info);
 
     private static HashSet<string> NamesOf(BinaryData json)
     {

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Dynamic;
 using System.Reflection;
 using System.Text.Unicode;
+using Actors.Values;
 using Newtonsoft.Json;
 using Newtonsoft.Json.Converters;
 using Newtonsoft.Json.Serialization;
@@ -128,31 +129,28 @@ internal abstract class Shape(Type type)
     public Type Type => type;
 
     /// <summary>Whether the type is one of .NET, or a collection of F# or protobuf, which an application cannot change.</summary>
-    public bool IsFramework { get; } = IsOfFramework(type);
+    public bool IsFramework { get; } = ClassFields.IsOfFramework(type);
 
     /// <summary>Whether it is a union or a collection of F#.</summary>
     public bool IsOfFSharp { get; protected init; } = type.Namespace is FSharpCollections;
 
     /// <summary>Whether it is a record or a type of F#, whose equality follows its members: it overlooks the offset of a time, and goes
     /// around a cycle until the stack overflows.</summary>
-    public bool IsRecord { get; } = type.GetMethod("<Clone>$", Member.Declared) is not null || FSharpMarkOf(type) is not null;
+    public bool IsRecord { get; } = type.GetMethod("<Clone>$", ClassFields.Declared) is not null || FSharpMarkOf(type) is not null;
 
     /// <summary>The fields that the application has declared, and has not marked as ignored.</summary>
-    public FieldInfo[] OwnFields => field ??= [.. ClassMembers.FieldsOf(type).Where(IsOwn)];
+    public FieldInfo[] OwnFields => field ??= [.. ClassFields.Of(type).Where(IsOwn)];
 
     public static bool HasEquality(Type type) => type.GetMethod(nameof(Equals), [typeof(object)])?.DeclaringType != typeof(object);
 
     /// <summary>The attribute that the compiler of F# gives each type; null for other types.</summary>
     protected static CustomAttributeData? FSharpMarkOf(Type type) =>
-        ClassMembers
+        ClassFields
             .ClassesOf(type)
             .SelectMany(each => each.CustomAttributes)
             .FirstOrDefault(each => each.AttributeType.Name is "CompilationMappingAttribute");
 
-    protected static bool IsOfFramework(Type type) =>
-        type.Namespace is "System" or FSharpCollections or "Google.Protobuf.Collections" || type.Namespace?.StartsWith("System.") is true;
-
-    private static bool IsOwn(FieldInfo field) => !IsOfFramework(field.DeclaringType!) && ClassMembers.MayHaveData(field);
+    private static bool IsOwn(FieldInfo field) => !ClassFields.IsOfFramework(field.DeclaringType!) && ClassMembers.MayHaveData(field);
 }
 
 /// <summary>A type that Json.NET writes and reads by itself: it has a converter, or is a <c>JToken</c> or <c>ISerializable</c>.</summary>

@@ -1,3 +1,5 @@
+using Actors.Values;
+
 namespace Actors.GrainState.Json;
 
 internal sealed partial class StateDifference
@@ -20,8 +22,8 @@ internal sealed partial class StateDifference
         CheckComparer(shape.ComparerOf(written), other.ComparerOf(read), shape);
         if (shape != other)
             return null;
-        return shape.OwnFields.FirstOrDefault(field => ClassMembers.IsPublic(field) && IsLost(field, written, read)) is { } lost
-            ? $"{_path} is a collection, so its '{Member.NameOf(lost)}' would be lost. Make the collection a member beside it."
+        return shape.OwnFields.FirstOrDefault(field => ClassFields.IsPublic(field) && IsLost(field, written, read)) is { } lost
+            ? $"{_path} is a collection, so its '{ClassFields.NameOf(lost)}' would be lost. Make the collection a member beside it."
             : FindInFields(written, read, shape, shape.OwnFields);
     }
 

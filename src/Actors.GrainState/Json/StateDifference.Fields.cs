@@ -1,5 +1,6 @@
 using System.Collections;
 using System.Reflection;
+using Actors.Values;
 
 namespace Actors.GrainState.Json;
 
@@ -28,7 +29,7 @@ internal sealed partial class StateDifference
         var kind = shape is ObjectShape { IsOptIn: true } ? LossKind.NotOptedIn : LossKind.NotStored;
         foreach (var field in fields)
         {
-            var loss = new Loss(kind, shape.Type, Member.NameOf(field));
+            var loss = new Loss(kind, shape.Type, ClassFields.NameOf(field));
             // A read may rebuild the field of one object, and lose that of the next.
             var isSettled = Losses.Contains(loss) && (_avoidable?.ContainsKey(loss) is true || !CanMark(field, shape));
             if (isSettled || !IsLost(field, written, read))
@@ -48,7 +49,6 @@ internal sealed partial class StateDifference
     /// <summary>An object that only the reader has made is most likely a cache.</summary>
     private bool IsLost(FieldInfo field, object written, object read) =>
         !field.FieldType.IsPointer
-        && !IsIgnored(field)
         && (field.GetValue(written), field.GetValue(read)) is var (one, other)
         && (one is not null || other is string or ValueType)
         && !Strict.AreSame(one, other, new(field.FieldType));
@@ -76,14 +76,14 @@ internal sealed partial class StateDifference
 
     /// <summary>A collection without a comparer may get that of its initializer, as its class asks. The ordinal comparer finds the same
     /// strings as the default, and only sorts them differently.</summary>
-    private void CheckComparer(object? written, object? read, CollectionShape shape)
+    private void CheckComparer(object? written, object? read, CollectionShape shape, FieldInfo? field = null)
     {
         // Each object may make a comparer of its own.
         if (Equals(written, read) || (written is not StringComparer && written?.GetType() == read?.GetType()))
             return;
         if (IsUsual(written) && IsUsual(read) && !shape.IsSorted)
             return;
-        var loss = Note(LossKind.NoComparer, shape.Type);
+        var loss = Note(LossKind.NoComparer, shape.Type, field);
         if (!IsUsual(written) && (loss.Member is "" || OwnCode.Declares(loss.Class)))
             (_avoidable ??= []).TryAdd(
                 loss,
@@ -98,7 +98,7 @@ internal sealed partial class StateDifference
 
     /// <summary>Whether the application has written the field, and has not told any serializer to ignore it.</summary>
     private static bool CanMark(FieldInfo field, Shape shape) =>
-        OwnCode.Declares(field.DeclaringType!) && shape is not ObjectShape { IsProtobuf: true } && !ClassMembers.IsIgnoredByAny(field);
+        OwnCode.Declares(field.DeclaringType!) && shape is not ObjectShape { IsProtobuf: true } && !ClassFields.IsIgnoredByAny(field);
 
     private static string RemedyOf(FieldInfo field, Shape shape)
     {

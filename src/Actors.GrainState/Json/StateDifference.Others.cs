@@ -1,5 +1,7 @@
 using System.Collections;
+using System.Reflection;
 using System.Text.Json.Serialization;
+using Actors.Values;
 
 namespace Actors.GrainState.Json;
 
@@ -27,25 +29,30 @@ internal sealed partial class StateDifference
 
     private string? FindInHanded(object written, object? read)
     {
-        var (check, type) = (new StateDifference(shapes, Comparison.Handed), written.GetType());
-        if (!check.AreSame(written, read, new(type)))
+        if (SystemTextJson.Compare(written, read, IsExcused) is not { } difference)
+            return null;
+        _isUnstorable = true;
+        var lost = difference.Path is "" ? "data" : $"'{difference.Path.TrimStart('.')}'";
+        return $"{_path} is a {written.GetType()}, of which System.Text.Json would lose {lost}. Make System.Text.Json keep the data with "
+            + "[JsonInclude] or [JsonDerivedType], or give the type a converter of Json.NET.";
+
+        bool IsExcused(FieldInfo? field, object one, object other)
         {
-            _isUnstorable = true;
-            var lost = check.Suspects.FirstOrDefault() is { } member ? $"'{member.Name}'" : "data";
-            return $"{_path} is a {type}, of which System.Text.Json would lose {lost}. Make System.Text.Json keep the data with "
-                + "[JsonInclude] or [JsonDerivedType], or give the type a converter of Json.NET.";
+            if (ValueDifference.IsText(other.GetType()))
+                return FindInText(one, other, new(typeof(object)), field) is null;
+            if (one is IEnumerable && shapes.Of(one) is CollectionShape items && shapes.Of(other) is CollectionShape others)
+                CheckComparer(items.ComparerOf(one), others.ComparerOf(other), items, field);
+            return false;
         }
-        Losses.UnionWith(check.Losses);
-        return null;
     }
 
     /// <summary>System.Text.Json makes a <c>JsonElement</c> of each value in a place of <c>object</c>.</summary>
-    private string? FindInText(object written, object read, Place place)
+    private string? FindInText(object written, object read, Place place, FieldInfo? field = null)
     {
         if (!SystemTextJson.AreSame(written, read))
             return Changed(written, read);
-        if (!SystemTextJson.IsText(written.GetType()))
-            Note(LossKind.Untyped, place.Type);
+        if (!ValueDifference.IsText(written.GetType()))
+            Note(LossKind.Untyped, place.Type, field);
         return null;
     }
 

@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using Actors.Values;
 using Newtonsoft.Json;
 using Newtonsoft.Json.Linq;
 
@@ -17,9 +18,6 @@ internal enum Comparison
 
     /// <summary>Each field.</summary>
     Everything,
-
-    /// <summary>Each field that System.Text.Json is not told to ignore.</summary>
-    Handed,
 
     /// <summary>As <see cref="Stored"/>, but it notes each <see cref="MemberChange"/> and goes on.</summary>
     Members,
@@ -47,7 +45,7 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
     /// <summary>One for the whole state, since each object may have a field that leads back to all the others.</summary>
     private StateDifference Strict => field ??= IsStrict ? this : new(shapes, Comparison.Everything, partnerOf) { IsHanded = IsHanded };
 
-    private bool IsStrict => comparison is Comparison.Everything or Comparison.Handed;
+    private bool IsStrict => comparison is Comparison.Everything;
 
     private bool SkipsFields => comparison is Comparison.Stored or Comparison.Members;
 
@@ -61,13 +59,13 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
         if (_path.NeedsStack)
             return FindOnNewStack(written, read, place);
         if (
-            comparison is Comparison.Handed or Comparison.Members
+            comparison is Comparison.Members
             && written is not null
             && read is not null
-            && SystemTextJson.IsText(read.GetType())
+            && ValueDifference.IsText(read.GetType())
         )
             return FindInText(written, read, place);
-        if (comparison is not Comparison.Handed && written is not null && !place.IsForeignIn(shapes) && IsHanded(written.GetType()))
+        if (written is not null && !place.IsForeignIn(shapes) && IsHanded(written.GetType()))
             return FindInHanded(written, read);
         var (shape, other) = (written is null ? null : shapes.Of(written), read is null ? null : shapes.Of(read));
         if (!IsStrict && (place.IsForeignIn(shapes) || (shape is ForeignShape && shape == other)))
@@ -103,11 +101,11 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
 
     private string? FindInObject(object written, object read, ObjectShape shape, Place place)
     {
-        if (ClassMembers.IsOfThreads(shape.Type))
+        if (ClassFields.IsOfThreads(shape.Type))
             return null;
         foreach (var member in shape.Members)
         {
-            if (!member.IsWritten(written) || IsIgnored(member.Info) || (member.IsComputed && !IsFilled(written, shape, member)))
+            if (!member.IsWritten(written) || (member.IsComputed && !IsFilled(written, shape, member)))
                 continue;
             _path.Enter(member);
             var difference = Try(member.Peek(written), member.Peek(read), place.Inside(member.Place));
@@ -136,8 +134,6 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
                 + "with [JsonIgnore]."
             : FindInFields(written, read, shape, shape.Unstored);
     }
-
-    private bool IsIgnored(MemberInfo info) => comparison is Comparison.Handed && ClassMembers.IsIgnoredByAny(info);
 
     /// <summary>Whether a computed member stands for a private field that a reader fills. Other comparisons see that field.</summary>
     private bool IsFilled(object written, ObjectShape shape, Member member) =>
@@ -197,9 +193,10 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
         return null;
     }
 
-    private Loss Note(LossKind kind, Type type)
+    /// <param name="field">The field that has the value, inside a value of System.Text.Json.</param>
+    private Loss Note(LossKind kind, Type type, FieldInfo? field = null)
     {
-        Loss loss = _path.Members.LastOrDefault() is { } member ? new(kind, member.Owner, member.Name) : new(kind, type, "");
+        Loss loss = field is not null ? new(kind, field.DeclaringType!, ClassFields.NameOf(field)) : _path.Members.LastOrDefault() is { } member ? new(kind, member.Owner, member.Name) : new(kind, type, "");
         Losses.Add(loss);
         return loss;
     }

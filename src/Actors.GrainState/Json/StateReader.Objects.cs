@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Text.Json;
+using Actors.Values;
 using Newtonsoft.Json.Linq;
 using Newtonsoft.Json.Serialization;
 using Required = Newtonsoft.Json.Required;
@@ -110,7 +111,7 @@ internal sealed partial class StateReader
     /// <c>Lines</c>.</summary>
     private void ReadFromProperty(Target target, Member field)
     {
-        var shown = target.Body.Find(stored => stored.Member?.Access is Access.Computed && ClassMembers.IsBehind(field.Name, stored.Name));
+        var shown = target.Body.Find(stored => stored.Member?.Access is Access.Computed && ClassFields.IsBehind(field.Name, stored.Name));
         var (before, depth) = (field.Peek(target.Value), Path.Depth);
         if (shown is null || (before is not null && _filled.Contains(before)))
             return;

@@ -5,6 +5,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
+using Actors.Values;
 
 namespace Actors.GrainState.Json;
 
@@ -34,17 +35,13 @@ internal static partial class SystemTextJson
 
     public static object? Read(JsonElement node, Type type) => node.Deserialize(type, Options);
 
+    /// <summary>Compares a value with what was read back. Grain state trusts no converter of System.Text.Json.</summary>
+    public static Difference? Compare(object written, object? read, Func<FieldInfo?, object, object, bool> excuses) =>
+        new ValueDifference(Options) { TrustsConverters = false, Excuses = excuses }.Find(written, read);
+
     /// <summary>Whether a state has such a value.</summary>
     public static bool IsIn(ReadOnlySpan<byte> json) =>
         json.IndexOf(QuotedMark) is >= 0 and var at && json[..at].TrimEnd((byte)' ').EndsWith("\"$type\":"u8);
-
-    /// <summary>Whether the JSON of a value tells all of it, and its fields do not.</summary>
-    public static bool IsText(Type type) =>
-        Documents.Contains(type)
-        || type.IsAssignableTo(typeof(JsonNode))
-        || type == typeof(Memory<byte>)
-        || type == typeof(ReadOnlyMemory<byte>)
-        || type == typeof(ReadOnlyMemory<float>);
 
     /// <summary>Whether two values have the same JSON. An unset <see cref="JsonElement"/> has none.</summary>
     public static bool AreSame(object one, object other)
@@ -59,7 +56,7 @@ internal static partial class SystemTextJson
 
     /// <summary>Whether a type tells System.Text.Json how to write its values as a whole.</summary>
     public static bool HasConverter(Type type) =>
-        IsText(type)
+        ValueDifference.IsText(type)
         || (!type.IsEnum && (type.IsDefined(typeof(JsonConverterAttribute)) || type.IsDefined(typeof(JsonDerivedTypeAttribute))));
 
     /// <summary>Whether a type is made for System.Text.Json, and not for Orleans.</summary>
