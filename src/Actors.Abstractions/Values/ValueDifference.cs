@@ -76,7 +76,9 @@ internal sealed partial class ValueDifference(JsonSerializerOptions options)
             if (field.FieldType.IsPointer || (isRead && TrustsConverters && IsLeftToApplication(contract, field, member)))
                 continue;
             var isSet = member?.IsRead() is true;
-            if (Find(field.GetValue(written), field.GetValue(read), field, isRead && isSet) is not { } difference)
+            // What a stored property shows counts, since its getter may turn null into empty.
+            var (one, other) = isSet ? (Peek(member!, written), Peek(member!, read)) : (field.GetValue(written), field.GetValue(read));
+            if (Find(one, other, field, isRead && isSet) is not { } difference)
                 continue;
             if (isSet)
                 return difference.Inside($".{JsonContracts.NameOf(field, member)}");

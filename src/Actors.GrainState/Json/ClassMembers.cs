@@ -42,7 +42,9 @@ internal static class ClassMembers
     public static bool MayHaveData(FieldInfo field) =>
         !ClassFields.IsTool(field)
         && !IsIgnored(field)
-        && !field.DeclaringType!.GetProperties(ClassFields.Declared).Any(property => HasIgnore(property) && ClassFields.IsBehind(field.Name, property.Name));
+        && !field
+            .DeclaringType!.GetProperties(ClassFields.Declared)
+            .Any(property => HasIgnore(property) && ClassFields.IsBehind(field.Name, property.Name));
 
     /// <summary>Whether a field, or the property that shows it, has Orleans' <c>[Id]</c>.</summary>
     public static bool HasId(FieldInfo field) =>
@@ -55,7 +57,8 @@ internal static class ClassMembers
     public static bool AreAlike(string? name, string? other) => string.Equals(name, other, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Whether an attribute says that a field, or its property, is not to be stored.</summary>
-    private static bool IsIgnored(MemberInfo info) => HasIgnore(info) || (ClassFields.PropertyOf(info) is { } property && HasIgnore(property));
+    private static bool IsIgnored(MemberInfo info) =>
+        HasIgnore(info) || (ClassFields.PropertyOf(info) is { } property && HasIgnore(property));
 
     private static bool HasIgnore(MemberInfo info) =>
         info.IsDefined(typeof(JsonIgnoreAttribute))

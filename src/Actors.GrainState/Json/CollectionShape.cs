@@ -20,7 +20,8 @@ internal abstract class CollectionShape : Shape
         var classes = ClassFields.ClassesOf(Class).ToList();
         IsStack = classes.Any(type => Stacks.Contains(type.IsGenericType ? type.GetGenericTypeDefinition() : type));
         IsPlain =
-            OwnFields is [] && !classes.Any(type => !ClassFields.IsOfFramework(type) && type.GetMethods(ClassFields.Declared).Any(each => each.IsVirtual));
+            OwnFields is []
+            && !classes.Any(type => !ClassFields.IsOfFramework(type) && type.GetMethods(ClassFields.Declared).Any(each => each.IsVirtual));
     }
 
     /// <summary>The class that a reader makes if nothing names another one.</summary>

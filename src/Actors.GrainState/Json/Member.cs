@@ -152,7 +152,11 @@ internal sealed class Member
 
     public static MemberInfo InfoOf(JsonProperty property) =>
         property
-            .DeclaringType!.GetMember(property.UnderlyingName!, MemberTypes.Field | MemberTypes.Property, ClassFields.Declared | BindingFlags.Static)
+            .DeclaringType!.GetMember(
+                property.UnderlyingName!,
+                MemberTypes.Field | MemberTypes.Property,
+                ClassFields.Declared | BindingFlags.Static
+            )
             .First(info => info is not PropertyInfo indexer || indexer.GetIndexParameters().Length == 0);
 
     /// <summary>A name without the separators of its words. A leading one tells a field from its property.</summary>

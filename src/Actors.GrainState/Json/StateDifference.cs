@@ -58,12 +58,7 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
             return JsonConvert.SerializeObject(read) == token.ToString(Formatting.None) ? null : Changed(written, read);
         if (_path.NeedsStack)
             return FindOnNewStack(written, read, place);
-        if (
-            comparison is Comparison.Members
-            && written is not null
-            && read is not null
-            && ValueDifference.IsText(read.GetType())
-        )
+        if (comparison is Comparison.Members && written is not null && read is not null && ValueDifference.IsText(read.GetType()))
             return FindInText(written, read, place);
         if (written is not null && !place.IsForeignIn(shapes) && IsHanded(written.GetType()))
             return FindInHanded(written, read);
@@ -196,7 +191,10 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
     /// <param name="field">The field that has the value, inside a value of System.Text.Json.</param>
     private Loss Note(LossKind kind, Type type, FieldInfo? field = null)
     {
-        Loss loss = field is not null ? new(kind, field.DeclaringType!, ClassFields.NameOf(field)) : _path.Members.LastOrDefault() is { } member ? new(kind, member.Owner, member.Name) : new(kind, type, "");
+        Loss loss =
+            field is not null ? new(kind, field.DeclaringType!, ClassFields.NameOf(field))
+            : _path.Members.LastOrDefault() is { } member ? new(kind, member.Owner, member.Name)
+            : new(kind, type, "");
         Losses.Add(loss);
         return loss;
     }
