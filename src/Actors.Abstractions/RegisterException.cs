@@ -43,4 +43,10 @@ public sealed class UnknownOutcomeException(string fact, string advice = "", Exc
         {
             IsOverloaded = true,
         };
+
+    internal static UnknownOutcomeException ShortOfMemory(string subject, Exception? cause) =>
+        new($"{subject} is unchanged: this silo is short of memory.", "Retry after a pause, or give the silo more memory.", cause)
+        {
+            IsOverloaded = true,
+        };
 }

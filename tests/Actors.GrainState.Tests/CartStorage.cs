@@ -27,21 +27,17 @@ internal sealed class CartStorage(IRegisters registers, TimeProvider? time = nul
 
     public StateProblems Problems { get; init; } = new(TimeProvider.System);
 
+    public StateMemory? Memory { get; init; }
+
     public WriteOnceGrainStorage Open(
         string name = "registers",
         int stateBytesMax = 1024 * 1024,
         ActivationFence? fence = null,
         bool isMoving = false
-    ) =>
-        new(
-            name,
-            Logs,
-            new(name, new JsonStates(), stateBytesMax, Activators, Problems, TimeProvider.System, NullLoggerFactory.Instance),
-            () => fence
-        )
-        {
-            IsMoving = isMoving,
-        };
+    ) => new(name, Logs, Codec(name, stateBytesMax), () => fence) { IsMoving = isMoving, Memory = Memory };
+
+    public StateCodec Codec(string name, int stateBytesMax) =>
+        new(name, new JsonStates(), stateBytesMax, Activators, Problems, TimeProvider.System, NullLoggerFactory.Instance);
 
     private sealed class JsonStates : IGrainStorageSerializer
     {

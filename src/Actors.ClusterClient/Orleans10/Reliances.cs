@@ -142,7 +142,8 @@ internal static class Reliances
             GuardsData: true,
             "a crash or an expiry could undo one half of a transaction",
             Transactions,
-            "Orleans.Transactions.TransactionalStateRecord`1 PendingStates Metadata",
+            "Orleans.Transactions.TransactionalStateRecord`1 PendingStates Metadata CommittedState CommittedSequenceId",
+            "Orleans.Transactions.Abstractions.PendingTransactionState`1 SequenceId TransactionId State",
             "Orleans.Transactions.Abstractions.TransactionalStateMetaData CommitRecords",
             "Orleans.Transactions.Abstractions.TransactionalStateAttribute .ctor(String"
         ),

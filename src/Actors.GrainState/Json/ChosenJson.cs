@@ -28,14 +28,17 @@ internal sealed class ChosenJson(JsonSerializerSettings settings, StateJson own,
             };
 
     /// <inheritdoc/>
-    public BinaryData Serialize<T>(T? input)
+    public BinaryData Serialize<T>(T? input, CarriedWrite? carried = null) =>
+        Choose(input) is var json && carried is null ? json : carried.AddTo(json);
+
+    private BinaryData Choose<T>(T? input)
     {
         Trial best;
         try
         {
             best = Try(input, own.WriteByJsonNet(input));
         }
-        catch (Exception)
+        catch (Exception exception) when (!MemoryShortage.Is(exception))
         {
             return TryOwn(input, own).Json;
         }

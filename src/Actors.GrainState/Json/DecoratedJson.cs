@@ -13,15 +13,15 @@ internal sealed class DecoratedJson(SerializerCheck check, JsonDetour detour, II
     private readonly ConcurrentDictionary<Type, bool> _proven = new();
 
     /// <inheritdoc/>
-    public BinaryData Serialize<T>(T? input)
+    public BinaryData Serialize<T>(T? input, CarriedWrite? carried = null)
     {
-        var (bytes, isTaken) = Run<T, BinaryData>(() => check.Serializer.Serialize(input));
+        var (bytes, isTaken) = Run<T, BinaryData>(() => check.Serializer.Serialize(input), carried: carried);
         if (isTaken && (_proven.ContainsKey(typeof(T)) || Prove<T>(bytes)))
             return bytes;
         if (isTaken)
             bytes = check.Serializer.Serialize(input);
         check.OnWritten(input, Read<T>(bytes).State);
-        return bytes;
+        return carried?.AddTo(bytes) ?? bytes;
     }
 
     /// <inheritdoc/>
@@ -46,8 +46,14 @@ internal sealed class DecoratedJson(SerializerCheck check, JsonDetour detour, II
     private (TResult, bool IsTaken) Run<T, TResult>(
         Func<TResult> work,
         Action<ReadReport, BinaryData>? judge = null,
-        bool isSameForm = false
-    ) => detour.Run(json.Serialize, bytes => json.Deserialize<T>(bytes, report => judge?.Invoke(report, bytes), isSameForm), work);
+        bool isSameForm = false,
+        CarriedWrite? carried = null
+    ) =>
+        detour.Run(
+            state => json.Serialize(state, carried),
+            bytes => json.Deserialize<T>(bytes, report => judge?.Invoke(report, bytes), isSameForm),
+            work
+        );
 
     private bool Prove<T>(BinaryData bytes)
     {
@@ -55,7 +61,7 @@ internal sealed class DecoratedJson(SerializerCheck check, JsonDetour detour, II
         {
             return Read<T>(bytes).IsTaken && (_proven[typeof(T)] = true);
         }
-        catch (Exception)
+        catch (Exception exception) when (!MemoryShortage.Is(exception))
         {
             // The decorator needs what only Orleans' JSON has, such as the name of the class.
             return false;

@@ -19,11 +19,13 @@ internal sealed class GuardedSerializer(IInspectedSerializer inner, bool isCusto
     /// <inheritdoc cref="SerializerForm.Of"/>
     public SerializerForm? Form => _form.Value;
 
+    /// <returns>The state, and the members that a write can carry. The caller reports their loss.</returns>
     /// <exception cref="JsonSerializationException">The state needs the serializer that wrote it.</exception>
-    public T? Deserialize<T>(BinaryData input, SerializerForm? writer)
+    public (T? State, CarriedMembers? Carried) Deserialize<T>(BinaryData input, SerializerForm? writer)
     {
-        var isSame = writer is not null && writer == Form;
-        return inner.Deserialize<T>(input, Judge, isSame);
+        var (isSame, carried) = (writer is not null && writer == Form, default(CarriedMembers));
+        var state = inner.Deserialize<T>(input, Judge, isSame);
+        return (state, carried is null ? null : carried with { Copies = CarriedCopies.Of(state) });
 
         void Judge(ReadReport report)
         {
@@ -34,8 +36,9 @@ internal sealed class GuardedSerializer(IInspectedSerializer inner, bool isCusto
                     $"{misfit} Restore the type or the DateFormatString with which the value was written, or give the member a "
                         + "[JsonConverter] that converts the value."
                 );
+            carried = report is { Links: { } links, Carried: [_, ..] members } ? new(members, links, Copies: null, warnings) : null;
             if (report.Losses.Count > 0)
-                warnings.Say(report.Losses);
+                warnings.Say(report.Losses.Except(carried?.Losses.Except(report.Uncarried) ?? []));
         }
     }
 

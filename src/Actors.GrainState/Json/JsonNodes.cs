@@ -31,6 +31,15 @@ internal static class JsonNodes
     /// <summary>Whether a value tells more than a default.</summary>
     public static bool HasData(this JsonElement node) => node.GetRawText() is not ("null" or "false" or "0" or "0.0" or "[]" or "\"\"");
 
+    /// <summary>The values of an object, or the items of an array.</summary>
+    public static IEnumerable<JsonElement> Children(this JsonElement node) =>
+        node.ValueKind switch
+        {
+            JsonValueKind.Object => node.EnumerateObject().Select(property => property.Value),
+            JsonValueKind.Array => node.EnumerateArray(),
+            _ => [],
+        };
+
     public static JsonTextReader NewReader(this JsonElement node, JsonSerializer json) =>
         new(new StringReader(node.GetRawText())) { MaxDepth = json.MaxDepth, ArrayPool = Buffers.Shared };
 

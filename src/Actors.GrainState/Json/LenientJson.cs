@@ -28,11 +28,11 @@ internal sealed class LenientJson(StateJson own, StateWarnings warnings) : IInsp
             );
 
     /// <inheritdoc/>
-    public BinaryData Serialize<T>(T? input)
+    public BinaryData Serialize<T>(T? input, CarriedWrite? carried = null)
     {
         try
         {
-            return own.Serialize(input);
+            return own.Serialize(input, carried);
         }
         catch (JsonSerializationException refusal)
         {
@@ -45,7 +45,7 @@ internal sealed class LenientJson(StateJson own, StateWarnings warnings) : IInsp
             else if (lost is not 0)
                 throw;
             warnings.Say([new(LossKind.BySerializer, typeof(T), "")], refusal);
-            return json;
+            return carried?.AddTo(json) ?? json;
         }
     }
 
@@ -80,7 +80,7 @@ internal sealed class LenientJson(StateJson own, StateWarnings warnings) : IInsp
             result = work();
             return true;
         }
-        catch (Exception)
+        catch (Exception exception) when (!MemoryShortage.Is(exception))
         {
             result = default!;
             return false;

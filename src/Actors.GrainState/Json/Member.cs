@@ -136,7 +136,7 @@ internal sealed class Member
         {
             return owner is null ? null : _get?.Invoke(owner);
         }
-        catch (Exception)
+        catch (Exception exception) when (!MemoryShortage.Is(exception))
         {
             return null;
         }

@@ -167,7 +167,7 @@ internal sealed class ObjectShape : Shape
                 Construct(made, [.. Arguments.Select(argument => argument.Default)]);
             return made;
         }
-        catch (Exception)
+        catch (Exception exception) when (!MemoryShortage.Is(exception))
         {
             return made;
         }

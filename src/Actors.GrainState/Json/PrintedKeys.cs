@@ -30,7 +30,8 @@ internal static class PrintedKeys
             {
                 return way();
             }
-            catch (Exception exception) when (exception is TargetInvocationException or JsonException or ArgumentException)
+            catch (Exception exception)
+                when (exception is TargetInvocationException or JsonException or ArgumentException && !MemoryShortage.Is(exception))
             {
                 return null;
             }

@@ -3,7 +3,8 @@ namespace Actors.GrainState.Json;
 /// <summary>A serializer that tells what a read loses.</summary>
 internal interface IInspectedSerializer
 {
-    BinaryData Serialize<T>(T? input);
+    /// <param name="carried">The members to add, inside a decorator; null for none.</param>
+    BinaryData Serialize<T>(T? input, CarriedWrite? carried = null);
 
     /// <param name="judge">Refuses the read by throwing. It runs inside a decorator, so that Orleans' fallback serializer gets its
     /// turn.</param>
@@ -15,6 +16,15 @@ internal interface IInspectedSerializer
 internal sealed class ReadReport
 {
     public HashSet<Loss> Losses { get; } = [];
+
+    /// <summary>The stored members that the class lacks, and that a write can keep.</summary>
+    public List<CarriedMember> Carried => field ??= [];
+
+    /// <summary>The links of <see cref="Carried"/>; null if there are no such members.</summary>
+    public CarriedLinks? Links { get; set; }
+
+    /// <summary>The members that the class lacks where no write can keep them, as in a collection.</summary>
+    public HashSet<Loss> Uncarried => field ??= [];
 
     /// <summary>The stored members that the class has, and the application's serializer does not read.</summary>
     public IReadOnlyList<MemberChange> Dropped { get; set; } = [];

@@ -27,10 +27,40 @@ internal sealed class ReloadedJson(Func<bool, GuardedSerializer> create) : IGrai
 
     /// <summary>Reads a state with any serializer of a storage.</summary>
     /// <param name="writer">The <see cref="SerializerForm"/> that the version records; null if it records none.</param>
-    public static T? Read<T>(IGrainStorageSerializer serializer, ReadOnlyMemory<byte> bytes, int? writer) =>
-        serializer is ReloadedJson guarded && writer is { } bits
-            ? guarded.Present.Deserialize<T>(new(bytes), new SerializerForm(bits))
-            : serializer.Deserialize<T>(new BinaryData(bytes));
+    public static T? Read<T>(IGrainStorageSerializer serializer, ReadOnlyMemory<byte> bytes, int? writer)
+    {
+        var (state, carried) = ReadCarrying<T>(serializer, bytes, writer);
+        carried?.Warn();
+        return state;
+    }
+
+    /// <summary>The same for a caller that may carry the members that the class lacks.</summary>
+    /// <inheritdoc cref="GuardedSerializer.Deserialize" path="/returns"/>
+    public static (T? State, CarriedMembers? Carried) ReadCarrying<T>(
+        IGrainStorageSerializer serializer,
+        ReadOnlyMemory<byte> bytes,
+        int? writer
+    ) =>
+        serializer is ReloadedJson guarded
+            ? guarded.Present.Deserialize<T>(new(bytes), writer is { } bits ? new SerializerForm(bits) : null)
+            : (serializer.Deserialize<T>(new BinaryData(bytes)), null);
+
+    /// <summary>The members that a write of a class would drop from a version. A version that the class cannot read has none.</summary>
+    public static CarriedMembers? FindCarried<T>(IGrainStorageSerializer serializer, ReadOnlyMemory<byte> bytes, int? writer)
+    {
+        try
+        {
+            return serializer is ReloadedJson ? ReadCarrying<T>(serializer, bytes, writer).Carried : null;
+        }
+        catch (Exception exception) when (!MemoryShortage.Is(exception))
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Writes a state with any serializer of a storage.</summary>
+    public static BinaryData Write<T>(IGrainStorageSerializer serializer, T? state, CarriedWrite? carried) =>
+        serializer is ReloadedJson guarded ? guarded.Present.Inner.Serialize(state, carried) : serializer.Serialize(state);
 
     /// <summary>Called by a hot reload, which finds it by its name.</summary>
     public static void ClearCache(Type[]? _) => Interlocked.Increment(ref Reloads);
@@ -42,7 +72,7 @@ internal sealed class ReloadedJson(Func<bool, GuardedSerializer> create) : IGrai
     public BinaryData Serialize<T>(T? input) => Present.Inner.Serialize(input);
 
     /// <inheritdoc/>
-    public T? Deserialize<T>(BinaryData input) => Present.Deserialize<T>(input, writer: null);
+    public T? Deserialize<T>(BinaryData input) => Read<T>(this, input, writer: null);
 
     private sealed record Made(int Reloads, GuardedSerializer Serializer);
 }

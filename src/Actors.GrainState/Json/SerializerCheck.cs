@@ -25,11 +25,13 @@ internal sealed class SerializerCheck(IGrainStorageSerializer serializer, StateJ
         var dropped = changes.FindAll(each =>
             IsUnintended(each) && each is not { IsDropped: false, IsScalar: true, Member.Access: Access.Public }
         );
-        if (dropped is [] && report.Losses.Count == 0 && !report.IsAlien)
+        if (dropped is [] && report.Losses.Count == 0 && !report.IsAlien && report.Links is null)
             return report;
         var rewritten = TryWrite(read) ?? BinaryData.Empty;
         var next = own.ReadAgain(rewritten, read, expectsIds: false);
         report.Losses.ExceptWith(next.Report.Losses);
+        if (report.Links is not null)
+            KeepIgnored(report.Carried, next.Report.Carried, stored, read);
         report.WasOwn = StateJson.IsOwn(stored) && !StateJson.IsOwn(rewritten);
         if (!report.WasOwn && own.Compare(again, next.State) is var lasting)
             dropped = dropped.FindAll(each => lasting.Exists(other => other.Member == each.Member));
@@ -43,6 +45,15 @@ internal sealed class SerializerCheck(IGrainStorageSerializer serializer, StateJ
         report.Dropped = dropped;
         report.Losses.UnionWith(dropped.Select(each => each.ToLoss(typeof(T))));
         return report;
+    }
+
+    /// <summary>A name that the serializer writes or reads is its own, and a carried value would compete with the present one.</summary>
+    private void KeepIgnored<T>(List<CarriedMember> carried, List<CarriedMember> rewritten, BinaryData stored, T? read)
+    {
+        var written = rewritten.Select(member => member.Loss).ToHashSet();
+        carried.RemoveAll(member => written.Contains(member.Loss));
+        if (!Ignores(stored, read, [.. carried.Select(member => member.Name)]))
+            carried.Clear();
     }
 
     private static bool Covers(MemberChange change, Loss loss) => change.Member is null || change.Member.Name == loss.Member;
@@ -73,7 +84,7 @@ internal sealed class SerializerCheck(IGrainStorageSerializer serializer, StateJ
             // An initializer may give each object another value.
             return differing is [] || !differing.Except(own.Compare(read, serializer.Deserialize<T>(stored))).Any();
         }
-        catch (Exception)
+        catch (Exception exception) when (!MemoryShortage.Is(exception))
         {
             // The serializer needs the values.
             return false;
@@ -87,7 +98,7 @@ internal sealed class SerializerCheck(IGrainStorageSerializer serializer, StateJ
         {
             return serializer.Serialize(state);
         }
-        catch (Exception)
+        catch (Exception exception) when (!MemoryShortage.Is(exception))
         {
             return null;
         }

@@ -44,7 +44,7 @@ internal readonly record struct SerializerForm(int Bits)
                     | (read.FilledCollection is [1] ? FilledCollections : 0)
             );
         }
-        catch (Exception)
+        catch (Exception exception) when (!MemoryShortage.Is(exception))
         {
             return null;
         }

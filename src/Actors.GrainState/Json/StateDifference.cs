@@ -159,7 +159,7 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
         {
             return Try(written, read, place) is null;
         }
-        catch (Exception)
+        catch (Exception exception) when (!MemoryShortage.Is(exception))
         {
             // A private field may have any class, also one that cannot be looked at.
             _path.ReturnTo(depth);

@@ -17,7 +17,7 @@ internal sealed partial class StateJson
         {
             return check.Find(expected, actual, new(typeof(T))) is null ? [.. check.Changes] : [new(null, actual is null, IsScalar: false)];
         }
-        catch (Exception)
+        catch (Exception exception) when (!MemoryShortage.Is(exception))
         {
             // The classes are made for another serializer, and Json.NET may have no contract for them.
             return [];
@@ -33,7 +33,7 @@ internal sealed partial class StateJson
             return new StateDifference(_shapes, comparison).IsCopy(one, other, new(typeof(T)))
                 && new StateDifference(_shapes, comparison).IsCopy(other, one, new(typeof(T)));
         }
-        catch (Exception)
+        catch (Exception exception) when (!MemoryShortage.Is(exception))
         {
             return false;
         }
@@ -68,7 +68,7 @@ internal sealed partial class StateJson
             var changes = Compare(again, read).FindAll(change => change.Member is null || reader.Found.Contains(change.Member));
             return (again, changes, reader.Report, reader.Unread.Count == 0);
         }
-        catch (Exception)
+        catch (Exception exception) when (!MemoryShortage.Is(exception))
         {
             return (read, [], new(), false);
         }
@@ -84,7 +84,8 @@ internal sealed partial class StateJson
     /// <summary>The JSON that Json.NET alone writes with the application's settings.</summary>
     public BinaryData WriteByJsonNet<T>(T? state)
     {
-        using var text = new StateText();
+        using var turn = new EncodingTurn();
+        using var text = new StateText(turn);
         var json = Newtonsoft.Json.JsonSerializer.CreateDefault(_settings);
         json.MaxDepth = _settings.MaxDepth;
         text.Serialize(json, state, typeof(T));

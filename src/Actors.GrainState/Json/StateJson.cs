@@ -45,7 +45,7 @@ internal sealed partial class StateJson : IInspectedSerializer
     /// <exception cref="JsonSerializationException">The state would not read back equal.</exception>
     /// <exception cref="InvalidDataException">A class of the application loses a field or a comparer. No other JSON would keep it, so
     /// the serializers that fall back on Json.NET pass this exception on.</exception>
-    public BinaryData Serialize<T>(T? input)
+    public BinaryData Serialize<T>(T? input, CarriedWrite? carried = null)
     {
         var form = new StateForm(_shapes.IsListed);
         var draft = Choose(input, form);
@@ -60,7 +60,7 @@ internal sealed partial class StateJson : IInspectedSerializer
             throw TooEarly(member);
         if (draft.Losses.Any())
             _warnings.Say(draft.Losses);
-        return new(draft.Json);
+        return carried?.AddTo(new(draft.Json), draft.Writer.IdOf) ?? new(draft.Json);
     }
 
     /// <inheritdoc/>
@@ -99,13 +99,14 @@ internal sealed partial class StateJson : IInspectedSerializer
 
     private Draft Write<T>(T? state, StateForm form)
     {
-        using var text = new StateText { Formatting = _json.Formatting, StringEscapeHandling = _json.StringEscapeHandling };
+        using var turn = new EncodingTurn();
+        using var text = new StateText(turn) { Formatting = _json.Formatting, StringEscapeHandling = _json.StringEscapeHandling };
         var writer = new StateWriter(_shapes, _names, text, form);
         try
         {
             writer.Write(state, new(typeof(T)));
         }
-        catch (Exception exception)
+        catch (Exception exception) when (!MemoryShortage.Is(exception))
         {
             return new(writer, [], Failure(writer.Path, "cannot be written", exception), [], []);
         }
@@ -151,14 +152,15 @@ internal sealed partial class StateJson : IInspectedSerializer
             if (!reader.HasMistakenTexts)
                 return state;
         }
-        catch (Exception exception)
+        catch (Exception exception) when (!MemoryShortage.Is(exception))
         {
             throw Failure(reader.Path, "cannot be read", exception);
         }
         return Read<T>(json, FormattedDates.Keys, out reader);
     }
 
-    private static JsonDocument? Parse(ReadOnlyMemory<byte> json)
+    /// <summary>Null if only Json.NET may take the text for JSON.</summary>
+    public static JsonDocument? Parse(ReadOnlyMemory<byte> json)
     {
         try
         {

@@ -25,6 +25,9 @@ internal sealed class StatePath
     /// <summary>The members on the way.</summary>
     public IEnumerable<Member> Members => _steps.Select(each => each.Step).OfType<Member>();
 
+    /// <summary>For each step a member, the name of one, the index of an item, or null for a key.</summary>
+    public IEnumerable<object?> Steps => _steps.Select(each => each.Index is IsKey ? null : each.Step ?? each.Index);
+
     /// <summary>The name of the innermost member; empty if there is none.</summary>
     public string LastName =>
         _steps.FindLast(each => each.Index is IsName).Step is var step && step is Member member ? member.Name : $"{step}";

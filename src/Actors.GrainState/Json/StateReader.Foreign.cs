@@ -71,7 +71,7 @@ internal sealed partial class StateReader
         {
             return ReadForeign(node, place, place.In(_shapes), default) ?? DefaultOf(place.Type);
         }
-        catch (Exception)
+        catch (Exception exception) when (!MemoryShortage.Is(exception))
         {
             // Many converters expect no null.
             return DefaultOf(place.Type);

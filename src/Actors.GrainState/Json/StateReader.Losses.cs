@@ -46,6 +46,7 @@ internal sealed partial class StateReader
 
     private void ReportUnknown(Target target, IEnumerable<StoredMember> unknown)
     {
+        Carry(target, unknown);
         // Other serializers have metadata of their own.
         foreach (var stored in unknown.Where(each => each.Node.HasData() && (Found is null || each.Name is not ['$', ..])))
         {
@@ -64,7 +65,7 @@ internal sealed partial class StateReader
             if (!Unread.Contains(member))
                 return Read(node, place, present);
         }
-        catch (Exception) when (member.Access is Access.Public || member.IsArgument)
+        catch (Exception exception) when ((member.Access is Access.Public || member.IsArgument) && !MemoryShortage.Is(exception))
         {
             Path.ReturnTo(depth);
             Unread.Add(member);

@@ -40,7 +40,7 @@ internal sealed partial class StateReader
             }
         }
         // Its writer has skipped this member when it read the state, so the state must open without it.
-        catch (Exception exception) when (_objects.IsEarlier && IsSkipped(target, member))
+        catch (Exception exception) when (_objects.IsEarlier && IsSkipped(target, member) && !MemoryShortage.Is(exception))
         {
             _warnings.Say([new(LossKind.NotRead, target.Shape.Type, member.Name)], exception);
         }

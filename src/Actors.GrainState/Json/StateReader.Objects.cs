@@ -62,8 +62,11 @@ internal sealed partial class StateReader
         {
             shape.Construct(target.Value, values);
         }
-        catch (TargetInvocationException)
-            when (!shape.NeedsConstructor && shape.Arguments.All(each => each.IsMember || each.Member is null))
+        catch (TargetInvocationException exception)
+            when (!MemoryShortage.Is(exception)
+                && !shape.NeedsConstructor
+                && shape.Arguments.All(each => each.IsMember || each.Member is null)
+            )
         {
             // It refuses values that the object has had, such as after "with". The members alone make the object.
         }
@@ -116,6 +119,7 @@ internal sealed partial class StateReader
         if (shown is null || (before is not null && _filled.Contains(before)))
             return;
         var misfits = Report.Misfits.Count;
+        Path.Enter(field);
         try
         {
             var value = Read(shown.Node, field.Place, new(before));
@@ -124,7 +128,11 @@ internal sealed partial class StateReader
                 return;
             field.Set(target.Value, before);
         }
-        catch (Newtonsoft.Json.JsonException)
+        catch (Newtonsoft.Json.JsonException exception) when (!MemoryShortage.Is(exception))
+        {
+            // The value does not fit the field.
+        }
+        finally
         {
             Path.ReturnTo(depth);
         }
@@ -148,7 +156,11 @@ internal sealed partial class StateReader
             ReportUnknown(target, unknown);
         else
             foreach (var stored in unknown)
+            {
+                Path.EnterKey(stored.Name);
                 keep(target.Value, stored.Name, Read(stored.Node, new(contract.ExtensionDataValueType ?? typeof(object))));
+                Path.Leave();
+            }
     }
 
     private void Call(IList<SerializationCallback> callbacks, object value)

@@ -34,9 +34,10 @@ internal sealed partial class StateReader
 
     public object? ReadState(JsonElement root, Place place)
     {
-        _class = place.Type;
+        (_root, _state, _class) = (root, place.Type, place.Type);
         var state = Read(root, place);
         _unsettled?.ForEach(static each => each.Shape.Fill(each.Collection, each.Items));
+        Report.Links = _carries ? LinksOfCarried() : null;
         return state;
     }
 

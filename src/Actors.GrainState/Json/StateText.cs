@@ -1,20 +1,16 @@
-using System.Text;
-using System.Text.RegularExpressions;
 using Newtonsoft.Json;
 using Newtonsoft.Json.Linq;
 
 namespace Actors.GrainState.Json;
 
 /// <summary>The JSON of a state that is being written.</summary>
-internal sealed partial class StateText : JsonTextWriter
+internal sealed class StateText : JsonTextWriter
 {
-    private static readonly UTF8Encoding Strict = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
-
     private readonly PooledText _text;
     private int? _topMax;
 
-    public StateText()
-        : this(new PooledText()) { }
+    public StateText(EncodingTurn? turn = null)
+        : this(new PooledText(turn)) { }
 
     private StateText(PooledText text)
         : base(text) => _text = text;
@@ -31,25 +27,8 @@ internal sealed partial class StateText : JsonTextWriter
         _topMax = null;
     }
 
-    /// <summary>Ends the text. Half a surrogate pair, as of a text that was cut inside an emoji, has no form in UTF-8 and is
-    /// escaped.</summary>
-    public byte[] ToUtf8()
-    {
-        try
-        {
-            var bytes = GC.AllocateUninitializedArray<byte>(Strict.GetByteCount(_text.Written));
-            Strict.GetBytes(_text.Written, bytes);
-            return bytes;
-        }
-        catch (EncoderFallbackException)
-        {
-            return Strict.GetBytes(HalfPair().Replace(_text.Written.ToString(), half => $"\\u{(int)half.Value[0]:x4}"));
-        }
-        finally
-        {
-            _text.Release();
-        }
-    }
+    /// <inheritdoc cref="PooledText.ToUtf8"/>
+    public byte[] ToUtf8() => _text.ToUtf8();
 
     public override void WriteStartObject()
     {
@@ -68,7 +47,4 @@ internal sealed partial class StateText : JsonTextWriter
         if (Top >= _topMax)
             throw new JsonSerializationException("The state has more levels than Json.NET reads. Keep a chain in a list.");
     }
-
-    [GeneratedRegex(@"[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]")]
-    private static partial Regex HalfPair();
 }

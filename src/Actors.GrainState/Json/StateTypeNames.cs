@@ -86,7 +86,7 @@ internal sealed partial class StateTypeNames(string storage, ISerializationBinde
         {
             return BindToType(assemblyName, typeName) is var found && (expected is null || found == expected);
         }
-        catch (Exception)
+        catch (Exception exception) when (!MemoryShortage.Is(exception))
         {
             return false;
         }

@@ -58,13 +58,7 @@ internal sealed class StoredObjects(JsonElement root, Func<JsonElement, object?>
         {
             if (Header.Of(node).Id is { } id)
                 nodes.TryAdd(id, node);
-            IEnumerable<JsonElement> children = node.ValueKind switch
-            {
-                JsonValueKind.Object => node.EnumerateObject().Select(property => property.Value),
-                JsonValueKind.Array => node.EnumerateArray(),
-                _ => [],
-            };
-            foreach (var child in children)
+            foreach (var child in node.Children())
                 open.Push(child);
         }
         return nodes;

@@ -74,7 +74,7 @@ internal sealed class StateCodec(
                 return $"{path} is null, which its type cannot hold. Give a value, or make the member nullable.";
             return state is null ? "The grain would get null. Clear the state instead." : null;
         }
-        catch (Exception cause)
+        catch (Exception cause) when (!MemoryShortage.Is(cause))
         {
             return $"Correct the value. The grain would fail with: {cause.Message}";
         }
@@ -90,15 +90,20 @@ internal sealed class StateCodec(
         || IsSame(serializer.Serialize(one), serializer.Serialize(other));
 
     /// <exception cref="ArgumentException">The state is too large, or would not read back.</exception>
-    public ReadOnlyMemory<byte> Encode<T>(string stateName, GrainId grainId, T? state)
+    /// <exception cref="UnknownOutcomeException">The silo is short of memory.</exception>
+    public ReadOnlyMemory<byte> Encode<T>(GrainStateId id, T? state, CarriedWrite? carried = null)
     {
-        var id = new GrainStateId(grainId, stateName, storage);
+        var (grainId, stateName, _) = id;
         BinaryData bytes;
         try
         {
-            bytes = serializer.Serialize(state);
+            bytes = ReloadedJson.Write(serializer, state, carried);
             if (bytes.Length <= bytesMax && !_readable.ContainsKey(typeof(T)))
-                RequireReadable<T>(bytes);
+                RequireReadable<T>(carried is null ? bytes : serializer.Serialize(state));
+        }
+        catch (Exception cause) when (MemoryShortage.Is(cause))
+        {
+            throw MemoryShortage.Of(id, cause);
         }
         catch (Exception cause)
         {
@@ -116,21 +121,44 @@ internal sealed class StateCodec(
         return bytes;
     }
 
-    /// <param name="form">The <see cref="Form"/> that the version records.</param>
-    /// <exception cref="InvalidDataException">The bytes do not fit the class.</exception>
-    public T Decode<T>(string stateName, GrainId grainId, ReadOnlyMemory<byte> bytes, int? form)
+    /// <summary>The bytes of a state that <see cref="Encode"/> has accepted; empty if the state is refused by now.</summary>
+    /// <exception cref="UnknownOutcomeException">The silo is short of memory.</exception>
+    public ReadOnlyMemory<byte> EncodeAgain<T>(GrainStateId id, T? state, CarriedWrite? carried)
     {
         try
         {
-            var state = ReloadedJson.Read<T>(serializer, bytes, form)!;
-            if (stateName == SubscriptionLists.StateName)
-                _lists.OnStored(state);
-            problems.OnRead(new(grainId, stateName, storage));
-            return state;
+            return ReloadedJson.Write(serializer, state, carried);
         }
         catch (Exception cause)
         {
-            problems.Note(new(grainId, stateName, storage), StateProblem.Unreadable, $"{typeof(T)}");
+            return MemoryShortage.Is(cause) ? throw MemoryShortage.Of(id, cause) : default;
+        }
+    }
+
+    /// <inheritdoc cref="ReloadedJson.FindCarried"/>
+    public CarriedMembers? FindCarried<T>(StoredBytes version) => ReloadedJson.FindCarried<T>(serializer, version.Bytes, version.Form);
+
+    /// <param name="form">The <see cref="Form"/> that the version records.</param>
+    /// <exception cref="InvalidDataException">The bytes do not fit the class.</exception>
+    /// <exception cref="UnknownOutcomeException">The silo is short of memory.</exception>
+    public (T State, CarriedMembers? Carried) Decode<T>(GrainStateId id, ReadOnlyMemory<byte> bytes, int? form)
+    {
+        var (grainId, stateName, _) = id;
+        try
+        {
+            var (state, carried) = ReloadedJson.ReadCarrying<T>(serializer, bytes, form);
+            if (stateName == SubscriptionLists.StateName)
+                _lists.OnStored(state);
+            problems.OnRead(id);
+            return (state!, carried);
+        }
+        catch (Exception cause) when (MemoryShortage.Is(cause))
+        {
+            throw MemoryShortage.Of(id, cause);
+        }
+        catch (Exception cause)
+        {
+            problems.Note(id, StateProblem.Unreadable, $"{typeof(T)}");
             var failure =
                 $"in storage '{storage}' cannot be read as {typeof(T)}. {cause.Message} The stored state is unchanged: deploy a class "
                 + "and a serializer that read it, such as those that have written it. To change the serializer, see docs/state.md.";
@@ -170,7 +198,7 @@ internal sealed class StateCodec(
         var empty = SerializeEmpty<T>();
         if (empty is not null && IsSame(written, empty))
             return;
-        var read = ReloadedJson.Read<T>(serializer, written, Form);
+        var read = ReloadedJson.ReadCarrying<T>(serializer, written, Form).State;
         if (empty is not null && IsSame(serializer.Serialize(read), empty))
             throw new InvalidDataException(
                 $"The serializer writes {typeof(T)}, but reads an empty one back. Give each property a setter or a constructor "
@@ -187,7 +215,7 @@ internal sealed class StateCodec(
         {
             return OwnJson?.Quiet().Serialize(Empty<T>()) ?? serializer.Serialize(Empty<T>());
         }
-        catch (Exception)
+        catch (Exception exception) when (!MemoryShortage.Is(exception))
         {
             return null;
         }

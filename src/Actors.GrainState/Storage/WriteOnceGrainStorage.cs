@@ -19,15 +19,18 @@ namespace Actors.GrainState.Storage;
 /// <param name="codec">Turns states into bytes, and back.</param>
 /// <param name="fenceOfCaller">Returns the fence of the activation that calls; null if it has none.</param>
 /// <param name="callers">Knows the activation that calls; null outside a silo.</param>
+/// <param name="silos">Knows the classes of the other silos; null outside a silo.</param>
 internal sealed class WriteOnceGrainStorage(
     string name,
     GrainLogs logs,
     StateCodec codec,
     Func<ActivationFence?> fenceOfCaller,
-    IGrainContextAccessor? callers = null
+    IGrainContextAccessor? callers = null,
+    IRunningClasses? silos = null
 ) : IGrainStorage
 {
     private readonly StatePositions _positions = new();
+    private readonly CarriedStates _carried = new(codec, silos);
     private readonly StateKinds _kinds = new();
     private readonly OpenWrites _open = new();
     private readonly FailedWrites _failed = new(logs.Time);
@@ -40,6 +43,9 @@ internal sealed class WriteOnceGrainStorage(
 
     /// <summary>Finds the activation of a grain on this silo; null if that cannot be known.</summary>
     public Func<GrainId, IGrainContext?>? ActivationOf { get; init; }
+
+    /// <summary>Bounds the large states of all storages of the silo; null for no bound.</summary>
+    public StateMemory? Memory { get; init; }
 
     /// <inheritdoc cref="StateCodec.BytesMax"/>
     public int BytesMax => codec.BytesMax;
@@ -60,6 +66,7 @@ internal sealed class WriteOnceGrainStorage(
             var id = new GrainStateId(grainId, stateName, name);
             var latest = await log.FindAsync(StateETag.VersionOf(grainState.ETag) ?? 0).ConfigureAwait(false);
             latest = await PrepareLogAsync(grainId, log, latest, plan).ConfigureAwait(false);
+            using var loan = await BorrowAsync(id, latest).ConfigureAwait(false);
             (latest, var state) = await LoadAsync(id, log, latest).ConfigureAwait(false);
             if (plan.Fence is { } fence)
                 await fence.RequireCurrentAsync().ConfigureAwait(false);
@@ -70,7 +77,11 @@ internal sealed class WriteOnceGrainStorage(
                 logs.Admission.LaneOf(grainId.Type).Flow.OnSize(bytes.Length);
                 if (latest.Won is not null)
                     await log.RenewAsync(position, latest, bytes).ConfigureAwait(false);
-                (grainState.State, grainState.ETag, grainState.RecordExists) = (Decode<T>(id, log, latest, bytes), position.ETag, true);
+                (grainState.State, grainState.ETag, grainState.RecordExists) = (
+                    Decode<T>(id, log, latest, bytes, position.ETag),
+                    position.ETag,
+                    true
+                );
             }
             else
                 Forget(grainState);
@@ -84,13 +95,15 @@ internal sealed class WriteOnceGrainStorage(
         var (caller, isEncoded) = (callers?.GrainContext, false);
         try
         {
-            var state = codec.Encode(stateName, grainId, grainState.State);
-            isEncoded = true;
             var hasOpenTransaction = HasOpenTransaction(stateName, grainId, grainState.State, caller);
+            // What follows needs the grain's scheduler.
+            var state = await EncodeAsync(new(grainId, stateName, name), grainState).ConfigureAwait(true);
+            using var loan = Memory is null ? null : await Memory.BorrowAsync(state).ConfigureAwait(true);
+            isEncoded = true;
             var log = LogOf(stateName, grainId, grainState);
             log.TrimAtEndOf(caller);
             await logs.RequireRoomAsync().ConfigureAwait(false);
-            await AdmitAsync(grainId, log, state.Length, WritePriority(stateName, grainId, grainState, caller), WriteAsync)
+            await AdmitAsync(grainId, log, state.Bytes.Length, WritePriority(stateName, grainId, grainState, caller), WriteAsync)
                 .ConfigureAwait(false);
             _failed.OnWritten(WriterOf(grainId, caller), stateName);
 
@@ -99,7 +112,8 @@ internal sealed class WriteOnceGrainStorage(
                 var position = await PositionOfAsync(log, grainState).ConfigureAwait(false);
                 position.HasWritten = true;
                 position.Form = codec.Form;
-                await log.WriteAsync(position, state, hasOpenTransaction).ConfigureAwait(false);
+                await log.WriteAsync(position, state.Bytes, hasOpenTransaction).ConfigureAwait(false);
+                _carried.OnWritten(state, position.ETag!);
                 (grainState.ETag, grainState.RecordExists) = (position.ETag, true);
             }
         }
@@ -170,11 +184,12 @@ internal sealed class WriteOnceGrainStorage(
     /// <returns>Null if there was never a version. A state that was cleared is no record.</returns>
     public async Task<GrainState<T>?> FindAsync<T>(string stateName, GrainId grainId)
     {
-        var log = NewLog(stateName, grainId);
+        var (id, log) = (new GrainStateId(grainId, stateName, name), NewLog(stateName, grainId));
         var latest = await log.FindAsync(0).ConfigureAwait(false);
-        (latest, var state) = await LoadAsync(new(grainId, stateName, name), log, latest).ConfigureAwait(false);
+        using var loan = await BorrowAsync(id, latest).ConfigureAwait(false);
+        (latest, var state) = await LoadAsync(id, log, latest).ConfigureAwait(false);
         return !latest.HasBegun ? null
-            : state is { } bytes ? new(Decode<T>(new(grainId, stateName, name), log, latest, bytes)) { RecordExists = true }
+            : state is { } bytes ? new(Decode<T>(id, log, latest, bytes, etag: null)) { RecordExists = true }
             : Empty<T>();
     }
 
@@ -182,7 +197,7 @@ internal sealed class WriteOnceGrainStorage(
     /// <exception cref="InconsistentStateException">There was a version before, even if the state was cleared since.</exception>
     public async Task BeginAsync<T>(string stateName, GrainId grainId, T state)
     {
-        var (bytes, log) = (codec.Encode(stateName, grainId, state), NewLog(stateName, grainId));
+        var (bytes, log) = (codec.Encode(new(grainId, stateName, name), state), NewLog(stateName, grainId));
         var latest = await log.FindAsync(0).ConfigureAwait(false);
         if (latest.HasBegun)
             throw log.Stale(etag: null, latest.Slot, latest.Record);
@@ -198,6 +213,37 @@ internal sealed class WriteOnceGrainStorage(
 
     /// <summary>Whether both are the same when they are serialized.</summary>
     public bool AreEqual<T>(T one, T other) => codec.AreEqual(one, other);
+
+    private ValueTask<EncodedState<T>> EncodeAsync<T>(GrainStateId id, IGrainState<T> grainState) =>
+        _positions.TryGetValue(grainState, out var known) && known.Log.IsOf(id.State, id.Grain) && known.ETag == grainState.ETag
+            ? _carried.EncodeAsync(id, grainState.State, known.ETag, load: null)
+            : _carried.EncodeAsync(id, grainState.State, grainState.ETag, LoaderOf(id, grainState.ETag));
+
+    /// <summary>Loads the version that a write replaces. A damaged one has nothing to keep.</summary>
+    private Func<Task<StoredBytes?>> LoaderOf(GrainStateId id, string? etag) =>
+        async () =>
+        {
+            var (log, stored) = (NewLog(id.State, id.Grain), default(StoredBytes?));
+            await AdmitAsync(id.Grain, log, 0, CallPriority.Started, ReadAsync).ConfigureAwait(false);
+            return stored;
+
+            async Task ReadAsync()
+            {
+                var version = await log.FindAsync(etag!).ConfigureAwait(false);
+                using var loan = await BorrowAsync(id, version).ConfigureAwait(false);
+                try
+                {
+                    if (await log.LoadAsync(version).ConfigureAwait(false) is (var loaded, { } bytes))
+                        stored = new(bytes, FormMark.Of(loaded.Record));
+                }
+                catch (InvalidDataException)
+                {
+                    // The write repairs it.
+                }
+            }
+        };
+
+    private ValueTask<IDisposable?> BorrowAsync(GrainStateId id, StateVersion version) => Memory?.BorrowAsync(id, version) ?? default;
 
     private ReadPlan PlanRead<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
     {
@@ -272,11 +318,11 @@ internal sealed class WriteOnceGrainStorage(
         }
     }
 
-    private T Decode<T>(GrainStateId id, StateLog log, StateVersion version, ReadOnlyMemory<byte> bytes)
+    private T Decode<T>(GrainStateId id, StateLog log, StateVersion version, ReadOnlyMemory<byte> bytes, string? etag)
     {
         try
         {
-            return codec.Decode<T>(id.State, id.Grain, bytes, FormMark.Of(version.Record));
+            return _carried.Decode<T>(id, bytes, FormMark.Of(version.Record), etag);
         }
         catch (InvalidDataException)
         {

@@ -9,6 +9,7 @@ internal static class TransactionRecords
     public const string Class = "Orleans.Transactions.TransactionalStateRecord`1",
         CommittedState = "CommittedState",
         PendingStates = "PendingStates",
+        State = "State",
         Metadata = "Metadata",
         CommitRecords = "CommitRecords";
 
@@ -33,8 +34,20 @@ internal static class TransactionRecords
             Get(manager, "Name") as string
         );
 
+    /// <summary>The committed value, and then the prepared ones in their order.</summary>
+    public static IEnumerable<TransactionValue> ValuesIn(object record) =>
+        (
+            from object state in Get(record, PendingStates) as IEnumerable ?? Array.Empty<object>()
+            select new TransactionValue((long)Get(state, "SequenceId")!, (string?)Get(state, "TransactionId"), Get(state, State))
+        ).Prepend(new((long)Get(record, "CommittedSequenceId")!, Transaction: null, Get(record, CommittedState)));
+
     private static object? Get(object? owner, string property) => owner?.GetType().GetProperty(property)?.GetValue(owner);
 }
+
+/// <param name="Sequence">Its number among the values of the state.</param>
+/// <param name="Transaction">The transaction that has prepared it; null if it is committed.</param>
+/// <param name="State">The value.</param>
+internal sealed record TransactionValue(long Sequence, string? Transaction, object? State);
 
 /// <param name="Id">The transaction.</param>
 /// <param name="TimeStamp">Its place in the order of transactions.</param>

@@ -40,7 +40,7 @@ internal sealed class OwnDeclaration(IServiceProvider services)
 
     /// <summary>The classes of Orleans and of this library differ between nodes and guests, and no setting of a storage is meant for
     /// them.</summary>
-    private static bool IsOfRuntime(Type grain) =>
+    public static bool IsOfRuntime(Type grain) =>
         grain.Assembly.GetName().Name is "Actors.Server" or "Actors.Streaming"
         || grain.Assembly.GetCustomAttribute<AssemblyProductAttribute>()?.Product == "Microsoft Orleans";
 

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Actors.GrainState.Json;
 using Microsoft.Extensions.Logging;
 
 namespace Actors.Server.Feeds;
@@ -106,6 +107,7 @@ internal sealed partial class FeedDelivery(string name, AsideStates aside, TimeP
 
     private static bool IsOutage(Exception exception) =>
         exception is FeedChangedException
+        || MemoryShortage.Is(exception)
         || (SqlStateOf(exception) is { } code && Array.Exists(Outages, outage => code.StartsWith(outage, StringComparison.Ordinal)));
 
     private static string? SqlStateOf(Exception exception) =>

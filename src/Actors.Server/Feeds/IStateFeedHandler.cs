@@ -144,7 +144,7 @@ public sealed class ChangedState(
         {
             return serializer.Deserialize<T>(new BinaryData(state))!;
         }
-        catch (Exception exception)
+        catch (Exception exception) when (!MemoryShortage.Is(exception))
         {
             throw new InvalidDataException($"The {id} cannot be read as {typeof(T)}. {exception.Message}", exception);
         }

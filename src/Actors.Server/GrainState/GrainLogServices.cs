@@ -6,6 +6,7 @@ using Actors.Server.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
+using Orleans.Metadata;
 using Orleans.Storage;
 
 namespace Actors.Server.GrainState;
@@ -21,6 +22,16 @@ internal static class GrainLogServices
             services.OwnClock(),
             services.GetService<StateAdmission>()
         ));
+        services.TryAddSingleton(static services => new StateMemory(
+            GC.GetGCMemoryInfo().TotalAvailableMemoryBytes,
+            services.GetRequiredService<IOptions<WriteOnceOptions>>().Value.CallTime.WaitMax,
+            services.OwnClock()
+        ));
+        services.TryAddSingleton<OwnLayouts>();
+        services.TryAddEnumerable(
+            ServiceDescriptor.Singleton<IGrainPropertiesProvider, OwnLayouts>(static services => services.GetRequiredService<OwnLayouts>())
+        );
+        services.TryAddSingleton<IRunningClasses, RunningLayouts>();
         services.TryAddSingleton<StateProblems>();
         services.TryAddEnumerable(
             ServiceDescriptor.Singleton<IProblemSource, StateProblems>(static services => services.GetRequiredService<StateProblems>())

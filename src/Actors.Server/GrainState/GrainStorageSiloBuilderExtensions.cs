@@ -107,9 +107,11 @@ public static class GrainStorageSiloBuilderExtensions
             services.GetRequiredService<GrainLogs>(),
             ActivatorUtilities.CreateInstance<StateCodec>(services, name, options.Guarded!.Value, options.StateBytesMax),
             () => callers.GrainContext?.GetComponent<ActivationFence>(),
-            callers
+            callers,
+            services.GetRequiredService<IRunningClasses>()
         )
         {
+            Memory = services.GetRequiredService<StateMemory>(),
             IsMoving = options.MoveFrom is not null,
             ActivationOf = LocalActivations.AreShown ? new LocalActivations(services).Find : null,
         };

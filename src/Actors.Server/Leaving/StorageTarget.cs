@@ -1,4 +1,5 @@
 using System.Reflection;
+using Actors.GrainState.Json;
 using Actors.GrainState.Listing;
 using Actors.GrainState.Storage;
 
@@ -101,7 +102,7 @@ internal sealed class StorageTarget(StateCopies copies, CopyIndex index, CopiedC
             {
                 return await LevelAsync(id, types.Dequeue(), guard);
             }
-            catch (Exception failure) when (types.Count > 0 && failure is not StateRefusedException)
+            catch (Exception failure) when (types.Count > 0 && failure is not StateRefusedException && !MemoryShortage.Is(failure))
             {
                 // The next class may fit.
             }

@@ -33,6 +33,8 @@ internal sealed class StateSilos : IDisposable
 
     public LogLines Log { get; } = new();
 
+    public RunningClasses Others { get; } = new();
+
     public IEnumerable<string> Warnings => Log.All.Where(line => line.Level is LogLevel.Warning).Select(line => line.Text);
 
     public IGrainStorage Present(Dictionary<string, Type>? formerNames = null) =>
@@ -221,11 +223,25 @@ internal sealed class StateSilos : IDisposable
     {
         var builder = Host.CreateEmptyApplicationBuilder(null);
         builder.Logging.AddProvider(Log);
-        add(builder.Services.AddSingleton<IRegisters>(_registers));
+        add(builder.Services.AddSingleton<IRegisters>(_registers).AddSingleton<IRunningClasses>(Others));
         builder.UseOrleans(silo => silo.UseLocalhostClustering().AddWriteOnceGrainStorageAsDefault(configure ?? (_ => { })));
         builder.Services.AddSingleton<IGrainContextAccessor, NoCaller>();
         _silos.Add(builder.Build());
         return _silos[^1].Services.GetRequiredKeyedService<IGrainStorage>("Default");
+    }
+
+    internal sealed class RunningClasses : IRunningClasses
+    {
+        public bool Differ { get; set; }
+
+        /// <summary>Whether the silos have yet to hear of the silo that differs.</summary>
+        public bool IsUnheard { get; set; }
+
+        public int Questions { get; private set; }
+
+        public bool MayDiffer(GrainType grain, IEnumerable<Type>? classes) => ++Questions > 0 && Differ && !IsUnheard;
+
+        public Task<bool> MayDifferAsync(GrainType grain, IEnumerable<Type> classes) => Task.FromResult(++Questions > 0 && Differ);
     }
 
     /// <summary>Orleans' accessor brings the whole runtime, whose catalog collects all garbage of the process.</summary>

@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Actors.GrainState.Json;
 using Actors.GrainState.Listing;
+using Actors.GrainState.Storage;
 using Actors.Infrastructure;
 using Actors.Server.Hosting;
 using Microsoft.Extensions.Logging;
@@ -15,6 +16,7 @@ internal sealed partial class GrainStates(
     StoredData data,
     StateListing states,
     StateClasses classes,
+    IRunningClasses silos,
     IOptionsMonitor<WriteOnceGrainStorageOptions> storages,
     ILogger<GrainStates> logger
 ) : IGrainStates
@@ -67,20 +69,49 @@ internal sealed partial class GrainStates(
     {
         ArgumentNullException.ThrowIfNull(state);
         var serializer = SerializerOf(id);
-        byte[] bytes;
-        try
-        {
-            bytes = serializer.Serialize(state).ToArray();
-        }
-        catch (Exception exception)
-        {
-            throw new ArgumentException($"The {id} was not written, because it would not read back. {exception.Message}", exception);
-        }
+        var bytes = Encode(id, () => serializer.Serialize(state));
+        if (etag is not null && await FindCarriedAsync<T>(id, etag, cancellationToken) is { } carried)
+            bytes = Encode(id, () =>
+            {
+                // The caller may have changed its object meanwhile.
+                var copy = serializer.Deserialize<T>(new BinaryData(bytes));
+                return ReloadedJson.Write(serializer, copy, new(carried.For(copy)));
+            });
         return (await ChangeAsync(new(id, bytes, etag), cancellationToken))!;
     }
 
     public Task ClearAsync(GrainStateId id, string etag, CancellationToken cancellationToken = default) =>
         ChangeAsync(new(id, null, etag), cancellationToken);
+
+    private static byte[] Encode(GrainStateId id, Func<BinaryData> serialize)
+    {
+        try
+        {
+            return serialize().ToArray();
+        }
+        catch (Exception exception)
+        {
+            throw MemoryShortage.Is(exception)
+                ? MemoryShortage.Of(id, exception)
+                : new ArgumentException($"The {id} was not written, because it would not read back. {exception.Message}", exception);
+        }
+    }
+
+    /// <summary>The members of a version that a class lacks, if another silo may need them.</summary>
+    private async Task<CarriedMembers?> FindCarriedAsync<T>(GrainStateId id, string etag, CancellationToken cancellationToken)
+    {
+        var stored = await states.FindAsync(id, withBytes: true).WaitAsync(cancellationToken);
+        if (
+            stored is not { Bytes: { } bytes }
+            || stored.ETag != etag
+            || ReloadedJson.FindCarried<T>(SerializerOf(id), bytes, stored.Form) is not { } carried
+        )
+            return null;
+        if (await silos.MayDifferAsync(classes.Identify(id.Grain).Type, carried.Classes).WaitAsync(cancellationToken))
+            return carried;
+        carried.Warn();
+        return null;
+    }
 
     private async Task<string?> ChangeAsync(StateChange change, CancellationToken cancellationToken)
     {
@@ -148,9 +179,12 @@ internal sealed partial class GrainStates(
             );
         try
         {
-            return ReloadedJson.Read<T>(SerializerOf(state.Id), bytes, state.Form)!;
+            var (value, carried) = ReloadedJson.ReadCarrying<T>(SerializerOf(state.Id), bytes, state.Form);
+            if (carried is not null && !silos.MayDiffer(classes.Identify(state.Id.Grain).Type, carried.Classes))
+                carried.Warn();
+            return value!;
         }
-        catch (Exception exception)
+        catch (Exception exception) when (!MemoryShortage.Is(exception))
         {
             throw new InvalidDataException($"The {state.Id} cannot be read as {typeof(T)}. {exception.Message}", exception);
         }
