@@ -69,21 +69,36 @@ internal sealed class RevertComparison(ILiveData data, RevertHeader header, Reve
                 : old is null && present!.Lineage == StateLineage.Migrated
                     ? "The state was migrated from another storage after the backup, which lacks its value. Choose a later moment."
                 : null;
+            var atEnd = await ValueInAsync(until, key);
             RevertOutcome? left =
                 refusal is null && step.Finds(step.After) ? RevertOutcome.Unchanged
-                : await HasChangedSinceAsync(until, key, step) ? RevertOutcome.Spared
+                : until is not null && !step.Finds(atEnd) ? RevertOutcome.Spared
                 : old is not null && !header.BringBack && (present is null || (hasLineages && IsCreatedAnew(old, present)))
                     ? RevertOutcome.NotBroughtBack
                 : null;
-            if (left is RevertOutcome.Spared && plan.Tally.Uncertain is not null && !await HasChangedSinceAsync(next, key, step))
-                plan.Tally.AddUncertain(step);
+            if (left is RevertOutcome.Spared)
+                Classify(step, atEnd, await ValueInAsync(next, key), hasNext: next is not null);
             await plan.AddAsync(step, left, refusal);
         }
     }
 
-    /// <summary>False if there is no such backup.</summary>
-    private static async ValueTask<bool> HasChangedSinceAsync(OrderedStates? backup, string key, RevertStep step) =>
-        backup is not null && !step.Finds((await backup.TakeAsync(key))?.Bytes?.ToArray());
+    /// <summary>Counts a spared state that may have a bad write. Later writes keep the damage, unless they clear the state.</summary>
+    /// <param name="atEnd">Its value in the last backup before the end.</param>
+    /// <param name="atNext">Its value in the backup after that, if the end lies between the two.</param>
+    private void Classify(RevertStep step, byte[]? atEnd, byte[]? atNext, bool hasNext)
+    {
+        var isWrittenAfterNext = hasNext && !step.Finds(atNext);
+        if (plan.Tally.Uncertain is not null && !isWrittenAfterNext)
+            plan.Tally.AddUncertain(step);
+        if (step.ETag is not null && (Differs(atEnd) || (isWrittenAfterNext && Differs(atNext))))
+            plan.Tally.AddDamaged(step);
+
+        bool Differs(byte[]? value) => value is null || step.After is null ? value != step.After : !value.AsSpan().SequenceEqual(step.After);
+    }
+
+    /// <summary>Null if there is no such backup or state.</summary>
+    private static async ValueTask<byte[]?> ValueInAsync(OrderedStates? backup, string key) =>
+        backup is null ? null : (await backup.TakeAsync(key))?.Bytes?.ToArray();
 
     /// <summary>One <c>--force</c> accepts all warnings, so none may hide another.</summary>
     private void Warn(string warning) => plan.Tally.Warning = $"{plan.Tally.Warning} {warning}".TrimStart();

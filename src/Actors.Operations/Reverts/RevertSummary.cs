@@ -35,6 +35,9 @@ public sealed class RevertSummary
     /// <summary>The spared states that may have changed before <see cref="StateRevert.Until"/>; null if there are none.</summary>
     public UncertainStates? Uncertain { get; init; }
 
+    /// <summary>The spared states that may be damaged, and were written since; null if there are none.</summary>
+    public DamagedStates? Damaged { get; init; }
+
     internal long Writes => Counts[RevertOutcome.Changed] + Counts[RevertOutcome.BroughtBack] + Counts[RevertOutcome.Cleared];
 }
 
@@ -59,6 +62,18 @@ public sealed record UncertainStates
     /// <summary>The arguments of <c>actors state revert</c> for such a revert. A resumed run knows them only from its file.</summary>
     [JsonInclude]
     internal IReadOnlyList<string> Arguments { get; init; } = [];
+}
+
+/// <summary>States that changed between <see cref="StateRevert.To"/> and <see cref="StateRevert.Until"/>, or the first backup after that,
+/// and again later. A revert would discard the later writes, so it leaves the damage. They also count as
+/// <see cref="RevertOutcome.Spared"/>.</summary>
+public sealed class DamagedStates
+{
+    /// <summary>Their number.</summary>
+    public required long Count { get; init; }
+
+    /// <summary>For people: up to 1,000 of them.</summary>
+    public required IReadOnlyList<string> States { get; init; }
 }
 
 /// <summary>What a revert does with one state.</summary>
@@ -94,13 +109,18 @@ public enum RevertOutcome
 /// <param name="plan">The counts to begin with; null for none.</param>
 internal sealed class RevertTally(RevertSummary? plan = null)
 {
-    private const int ExamplesMax = 5;
+    public const int ExamplesMax = 5;
+
+    private const int DamagedMax = 1000;
 
     private readonly Dictionary<RevertOutcome, long> _counts = Enum.GetValues<RevertOutcome>()
         .ToDictionary(outcome => outcome, outcome => plan?.Counts[outcome] ?? 0);
 
     private readonly Dictionary<RevertOutcome, IReadOnlyList<string>> _examples = Enum.GetValues<RevertOutcome>()
         .ToDictionary(outcome => outcome, outcome => plan?.Examples[outcome] ?? []);
+
+    private readonly List<string> _damaged = [.. plan?.Damaged?.States ?? []];
+    private long _damagedCount = plan?.Damaged?.Count ?? 0;
 
     public long Unchecked { get; set; } = plan?.Unchecked ?? 0;
 
@@ -117,6 +137,12 @@ internal sealed class RevertTally(RevertSummary? plan = null)
             Count = Uncertain.Count + 1,
             Examples = Uncertain.Count < ExamplesMax ? [.. Uncertain.Examples, step.Describe(withChanges: false)] : Uncertain.Examples,
         };
+
+    public void AddDamaged(RevertStep step)
+    {
+        if (_damagedCount++ < DamagedMax)
+            _damaged.Add(step.Describe(withChanges: false));
+    }
 
     public void Add(RevertOutcome outcome, RevertStep step, string? refusal = null)
     {
@@ -144,5 +170,6 @@ internal sealed class RevertTally(RevertSummary? plan = null)
             Unchecked = Unchecked,
             Nameless = Nameless,
             Uncertain = Uncertain?.Count > 0 ? Uncertain : null,
+            Damaged = _damagedCount > 0 ? new() { Count = _damagedCount, States = [.. _damaged] } : null,
         };
 }

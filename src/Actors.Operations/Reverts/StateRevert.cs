@@ -16,7 +16,7 @@ public sealed class StateRevert
     public required DateTimeOffset To { get; init; }
 
     /// <summary>Spares each state that has changed since the last backup at or before this time. That may spare earlier writes too: check
-    /// <see cref="RevertSummary.Uncertain"/>. Default: null, none is spared.</summary>
+    /// <see cref="RevertSummary.Uncertain"/> and <see cref="RevertSummary.Damaged"/>. Default: null, none is spared.</summary>
     public DateTimeOffset? Until { get; init; }
 
     /// <summary>Whether to bring back states that were cleared since, which may be those of erased customers. Default: false.</summary>

@@ -17,6 +17,8 @@ internal sealed record RevertCall(string Subject, string File, Func<RevertJob, T
 /// <summary>Shows the plan of a revert or an undo, asks, and tells the result.</summary>
 internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall call)
 {
+    private const string Damage = "perhaps damaged and written since";
+
     private readonly HashSet<string> _warnings = [];
 
     private string UndoCommand => CommandFor("undo");
@@ -80,6 +82,13 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
             foreach (var example in outcome is RevertOutcome.Unchanged ? [] : plan.Examples[outcome])
                 Say($"{"", 13}{example}");
         }
+        if (plan.Damaged is { } damaged)
+        {
+            var cut = damaged.Count > damaged.States.Count ? $". The first {damaged.States.Count:N0}" : "";
+            Say($"damaged: {Amounts.Of(damaged.Count, "spared state")}, {Damage}{cut}:");
+            foreach (var state in damaged.States)
+                Say($"{"", 13}{state}");
+        }
         if (plan.Uncertain is { } uncertain)
             Say($"uncertain: {Describe(uncertain)}");
         if (plan.Unchecked > 0)
@@ -132,9 +141,10 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
             return Answer.Failure(ExitCode.Lost, "missing", $"Neither the cluster nor the backup has such a state. {GrainNames.Rules}");
         if (!isMade && !options.DryRun && summary.Writes > 0)
             return Answer.Failure(ExitCode.Lost, "declined", "Nothing was changed.");
-        var (refusal, conflicts) = (options.DryRun ? RevertJob.RefusalOf(summary, options) : null, counts[RevertOutcome.Conflict]);
+        var refusal = options.DryRun ? RevertJob.RefusalOf(summary, options) : null;
+        var leavesDamage = counts[RevertOutcome.Conflict] > 0 || summary.Damaged is not null || summary.Uncertain is not null;
         var answer = Answer.Line(
-            refusal is not null || (conflicts > 0 && summary is { To: not null, Until: null }) ? ExitCode.Lost : ExitCode.Done,
+            refusal is not null || (leavesDamage && summary.To is not null && !options.DryRun) ? ExitCode.Lost : ExitCode.Done,
             JsonOf(summary, options.DryRun, refusal),
             options.DryRun ? "dry run: Nothing was changed."
                 : !isMade ? "unchanged: There is nothing to write."
@@ -147,7 +157,7 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
         return refusal is null ? answer : answer.Noting($"refused: {refusal}");
     }
 
-    /// <summary>The states that do not get their earlier value, by cause. States that have surely changed after <c>--until</c> are
+    /// <summary>The states that do not get their earlier value, by cause. States that have changed only after <c>--until</c> are
     /// spared on request.</summary>
     private IEnumerable<string> MissingOf(RevertSummary summary)
     {
@@ -161,6 +171,10 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
             yield return summary is { To: null, UndoFile: { } redo }
                 ? $"{erased} To bring such states back, rename '{redo}', and undo again with --bring-back."
                 : $"{erased} Only --bring-back brings such states back.";
+        if (summary.Damaged is { } damaged)
+            yield return $"{Amounts.Of(damaged.Count, "state")}, {Damage}, such as "
+                + $"{string.Join(", ", damaged.States.Take(RevertTally.ExamplesMax))}. Check each with 'state history'. Repair it with "
+                + "'state set', or revert its grain without --until, which discards the later writes.";
         // Last, so that the command ends the line.
         if (summary.Uncertain is { } uncertain)
             yield return Describe(uncertain);
@@ -202,6 +216,7 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
                     Command = CommandFor(uncertain),
                 }
                 : null,
+            summary.Damaged,
             summary.Unchecked,
             summary.Nameless,
             Warning = _warnings.Count == 0 ? summary.Warning : string.Join(' ', _warnings.Append(summary.Warning)).TrimEnd(),

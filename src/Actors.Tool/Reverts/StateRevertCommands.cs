@@ -13,8 +13,8 @@ internal static class StateRevertCommands
         var command = new ToolCommand(
             "revert",
             "Give states their values of an earlier moment while the cluster runs, and clear those created since. It shows its plan, asks, "
-                + "and leaves a file for 'state undo'. Exit code 1 if it is refused or declined, or if, without --until, it leaves a state "
-                + "that was written after the plan.",
+                + "and leaves a file for 'state undo'. Exit code 1 if it is refused or declined, or if it leaves a state that may be "
+                + "damaged: one written after the plan, or one spared by --until although it may have changed before.",
             "state revert cart --to \"yesterday 14:02\" --backup /backups",
             "state revert cart --to \"1h ago\" --until \"20m ago\" --backup /backups --yes",
             "state revert cart/ada --exact --to \"10m ago\" --backup /backups"

@@ -69,12 +69,41 @@ public sealed class RevertTests : DataTests, IClassFixture<RealDataTests.Applica
         var repaired = await BackUpAsync();
         await SetAsync("late=3 later=3");
 
-        await ExpectAsync(0, $"{Revert(good)} --until {repaired:O} --yes{options}");
-        Assert.DoesNotContain("--until", Tool.Error, StringComparison.Ordinal);
+        await ExpectAsync(1, $"{Revert(good)} --until {repaired:O} --yes{options}", "1 state, perhaps damaged and written since");
+        Assert.Contains($"such as {_type}/late (text).", Tool.Error, StringComparison.Ordinal);
+        Assert.DoesNotContain("spared state", Tool.Error, StringComparison.Ordinal);
         await HasAsync(reverted);
         await SetAsync("a=4");
         await ExpectAsync(0, $"state undo {Undo} --yes");
         await HasAsync("a=4 a-b=2 a.new=2 same=1 late=3 later=3");
+    }
+
+    [Fact]
+    public async Task A_spared_state_is_left_only_if_it_may_still_have_the_damage()
+    {
+        await SetAsync("healthy=1 healed=1 cleared=1 other=1");
+        var good = await BackUpAsync();
+        await SetAsync("healed=2 cleared=2 other=2");
+        var revert = $"{Revert(good)} --until {await BackUpAsync():O}";
+        await SetAsync("healthy=3 healed=1 cleared= new=3");
+
+        await ExpectAsync(0, $"{revert} --yes");
+        Assert.DoesNotContain("left:", Tool.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_plan_names_more_damaged_states_than_its_examples()
+    {
+        await SetAsync("a=1 b=1 c=1 d=1 e=1");
+        var good = await BackUpAsync();
+        await SetAsync("a=2 b=2 c=2 d=2 e=2 new=2");
+        var revert = $"{Revert(good)} --until {await BackUpAsync():O}";
+        await SetAsync("a=3 b=3 c=3 d=3 e=3 new=3");
+
+        var damaged = (await Tool.RunJsonAsync($"{revert} --dry-run".Split(' '))).Json.GetProperty("damaged");
+        Assert.Equal((6, 6), (damaged.GetProperty("count").GetInt32(), damaged.GetProperty("states").GetArrayLength()));
+        await ExpectAsync(1, $"{revert} --yes", "left: 6 states, perhaps damaged and written since");
+        Assert.Contains($"{_type}/new (text)", Tool.Output, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -96,8 +125,9 @@ public sealed class RevertTests : DataTests, IClassFixture<RealDataTests.Applica
         var plan = (await Tool.RunJsonAsync($"{revert} --dry-run".Split(' '))).Json;
         Assert.Equal(4, plan.GetProperty("counts").GetProperty("spared").GetInt32());
         Assert.Equal(count, plan.GetProperty("uncertain").GetProperty("count").GetInt32());
-        Assert.StartsWith($"{count} spared states", $"{plan.GetProperty("missing")[0]}", StringComparison.Ordinal);
-        await ExpectAsync(0, $"{revert} --yes", $"left: {count} spared states", $"{_type}/b ");
+        Assert.StartsWith($"{count} spared states", $"{plan.GetProperty("missing")[hasNext ? 1 : 0]}", StringComparison.Ordinal);
+        await ExpectAsync(1, $"{revert} --yes", "left: ", $"{count} spared states", $"{_type}/b ");
+        Assert.Equal(hasNext, Tool.Error.Contains($"written since, such as {_type}/fixed (text).", StringComparison.Ordinal));
         await HasAsync("a=1 b=2 fixed=3 later=3 new=2");
         using (var file = UndoFile.Open(Undo))
             Assert.Contains(Backups, file.Plan.Uncertain!.Arguments);
@@ -105,8 +135,9 @@ public sealed class RevertTests : DataTests, IClassFixture<RealDataTests.Applica
         var command = Tool.Error.TrimEnd().Split(": actors ")[^1];
         Assert.Equal($"actors {command}", $"{plan.GetProperty("uncertain").GetProperty("command")}");
         Tool.Options = [];
-        await ExpectAsync(0, $"{command.Replace("'", "").Replace("\"", "")} --yes");
-        Assert.DoesNotContain("left:", Tool.Error, StringComparison.Ordinal);
+        await ExpectAsync(hasNext ? 1 : 0, $"{command.Replace("'", "").Replace("\"", "")} --yes");
+        Assert.DoesNotContain("spared state", Tool.Error, StringComparison.Ordinal);
+        Assert.Equal(hasNext, Tool.Error.Contains("left:", StringComparison.Ordinal));
         await HasAsync(reverted);
     }
 
