@@ -36,11 +36,15 @@ internal sealed record TargetClaim(Timeline Timeline, string? Kind, FeedRecord R
     public (string Owner, bool IsTakeover) Decide(TargetMark mark)
     {
         var stored = TargetOwner.Parse(mark.Owner);
-        var isOwn = stored is null ? HasOwnVersion(mark) : (stored.Cluster, stored.Timeline) == (Timeline.Cluster, Timeline.Id);
+        var isOwn = stored is null
+            ? HasOwnVersion(mark) && (HasWritten || !IsAhead(mark))
+            : (stored.Cluster, stored.Timeline) == (Timeline.Cluster, Timeline.Id);
         if (!isOwn && !Record.Adopts && !(AdoptsTarget && !HasWritten) && !MayTakeOver(stored, mark))
             throw new ForeignTargetException(
                 (
-                    stored is null ? "The target names no owner, and has batches that this cluster's feed did not write."
+                    IsAhead(mark) && (stored is null || stored.Cluster == Timeline.Cluster)
+                        ? "The target is ahead of the backup from which this cluster was restored, and its writer may still run."
+                    : stored is null ? "The target names no owner, and has batches that this cluster's feed did not write."
                     : stored.Cluster == Timeline.Cluster
                         ? $"Timeline {stored.Timeline}, another copy of this cluster, has taken the target."
                     : $"The target belongs to cluster {stored.Cluster}."
@@ -49,6 +53,9 @@ internal sealed record TargetClaim(Timeline Timeline, string? Kind, FeedRecord R
         var isDisposable = stored is null ? isOwn : stored.Kind is not null;
         return ($"{new TargetOwner(Timeline.Cluster, Timeline.Id, isDisposable ? Kind : null)}", !isOwn);
     }
+
+    /// <summary>Whether a takeover would rewind the target. Only an operator knows whether the restore is a trial.</summary>
+    private bool IsAhead(TargetMark mark) => IsJustRestored && mark.Version > Record.Delivered;
 
     /// <summary>Release 0.6 stored no owner. Each run's versions begin at the clock's microsecond, so they tell who has written.</summary>
     private bool HasOwnVersion(TargetMark mark) =>
@@ -59,14 +66,14 @@ internal sealed record TargetClaim(Timeline Timeline, string? Kind, FeedRecord R
     private bool MayTakeOver(TargetOwner? stored, TargetMark mark)
     {
         if (stored is null)
-            return IsJustRestored && Record.Place is not null;
+            return IsJustRestored && Record.Place is not null && !IsAhead(mark);
         // An ancestor's older version shows a restored target. With a later one, the ancestor still runs, and has adopted the target.
         var isRewound = Timeline.Continues(stored.Timeline ?? "") && (mark.Version < Record.Delivered || Record.Delivered == 0);
         var areDisposable =
             Kind is not null
             && stored.Kind is not null
             && (Kind == stored.Kind || Kind is DisposableCluster.Memory || stored.Kind is DisposableCluster.Memory);
-        return (stored.Cluster == Timeline.Cluster && (IsJustRestored || isRewound)) || (areDisposable && !HasWritten);
+        return (stored.Cluster == Timeline.Cluster && (IsJustRestored || isRewound) && !IsAhead(mark)) || (areDisposable && !HasWritten);
     }
 }
 

@@ -9,7 +9,7 @@ internal static class PromoteCommand
     {
         var command = new ToolCommand(
             "promote",
-            "End a restore drill permanently: its background work starts, and its feeds overwrite their targets. Stop production first.",
+            "End a restore drill permanently: its background work starts, including its feeds. Stop production first.",
             $"promote {program.Elsewhere}"
         )
         {

@@ -22,7 +22,7 @@ public sealed class TargetClaimTests
     public void A_target_without_an_owner_belongs_to_the_feed_whose_version_it_has()
     {
         Assert.False(Production.Decide(new(Version + 7, null)).IsTakeover);
-        Assert.True(Restored.Decide(new(Later, null)).IsTakeover);
+        Assert.True(Restored.Decide(new(1, null)).IsTakeover);
         Refuses(Stranger with { Kind = DisposableCluster.Memory }, new(Version, null));
         Assert.All([1, Later], version => Refuses(Production, new(version, null)));
     }
@@ -33,11 +33,31 @@ public sealed class TargetClaimTests
         Refuses(Stranger, MarkOf(Production));
         Refuses(Restored, MarkOf(Stranger));
         Refuses(Production, MarkOf(Restored));
-        Assert.True(Restored.Decide(MarkOf(Production)).IsTakeover);
-        Assert.True((Restored with { Timeline = new("shop", [2]) }).Decide(MarkOf(Restored)).IsTakeover);
+        Assert.True(Restored.Decide(new(Version, MarkOf(Production).Owner)).IsTakeover);
         var settled = Restored with { Record = Restored.Record with { Timeline = Restored.Timeline.Id } };
         Refuses(settled, MarkOf(Production));
         Assert.True(settled.Decide(new(1, MarkOf(Production).Owner)).IsTakeover);
+    }
+
+    [Fact]
+    public void A_target_that_is_ahead_of_the_backup_waits_for_an_operator()
+    {
+        var (second, beforeTheFeed) = (Restored with { Timeline = new("shop", [2]) }, Restored with { Record = FeedRecord.Empty });
+        (TargetClaim, TargetMark)[] cases =
+        [
+            (Restored, MarkOf(Production)),
+            (Restored, new(Version + 1, MarkOf(Production).Owner)),
+            (Restored, new(Version + 1, null)),
+            (Restored, new(Later, null)),
+            (second, MarkOf(Restored)),
+            (beforeTheFeed, MarkOf(Production)),
+        ];
+        foreach (var (claim, mark) in cases)
+        {
+            Assert.Contains("ahead of the backup", Assert.Throws<ForeignTargetException>(() => claim.Decide(mark)).Message);
+            Assert.True((claim with { Record = claim.Record with { Adopts = true } }).Decide(mark).IsTakeover);
+        }
+        Assert.False(Restored.Decide(MarkOf(Restored)).IsTakeover);
     }
 
     [Fact]
