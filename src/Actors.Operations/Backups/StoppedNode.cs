@@ -25,6 +25,9 @@ internal sealed class StoppedNode : IBackup, IDisposable
     /// <summary>Whether the node is a restore drill that has not been promoted.</summary>
     public bool IsDrill { get; private set; }
 
+    /// <summary>The ClusterId with which the node has run; null if the directory has lost that record.</summary>
+    public string? ClusterId { get; private set; }
+
     private long Registers { get; set; }
 
     /// <summary>Whether a path is the data directory of a node.</summary>
@@ -48,6 +51,7 @@ internal sealed class StoppedNode : IBackup, IDisposable
         try
         {
             node._layout = StoresLeft.Read(node.RequireSingle);
+            node.ClusterId = StoresLeft.Read(node.ReadClusterId);
             await node.ScanAsync(progress, time, cancellationToken);
             return node;
         }
@@ -94,6 +98,24 @@ internal sealed class StoppedNode : IBackup, IDisposable
         return RestoreRecord.Of(_store.Read) is { Stage: not RestoreStage.Open }
             ? throw new BackupException($"'{_directory}' has only a part of a backup. Restore that backup into the new cluster instead.")
             : owner.ToLayout();
+    }
+
+    /// <summary>A move needs nothing else from the membership's store, so its loss is no obstacle.</summary>
+    private string? ReadClusterId()
+    {
+        var directory = Path.Combine(_directory, StoresLeft.Cluster);
+        if (!StoreDirectory.HasDatabase(directory))
+            return null;
+        try
+        {
+            using var store = new StoreSalvage(directory, isReadOnly: true);
+            var bound = store.Read(NodeKeys.OwnCluster(_layout.Nodes[0])).Chosen;
+            return bound is null ? null : ClusterIdentity.Decode(bound.Value).ClusterId;
+        }
+        catch (StoreException exception) when (StoreAdvice.IsLoss(exception))
+        {
+            return null;
+        }
     }
 
     /// <summary>The id is a hash of the data. So an interrupted move can be repeated, unless the node has run meanwhile.</summary>

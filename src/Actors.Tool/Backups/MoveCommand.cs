@@ -21,17 +21,23 @@ internal static class MoveCommand
             HelpName = "DURATION",
             CustomParser = result => Parsers.Duration(result),
         };
+        var newId = new Option<string>("--new-cluster-id")
+        {
+            Description = "The ClusterId of the new nodes, if the application changes to that id. Default: the id of the single node.",
+            HelpName = "ID",
+        };
         var command = new ToolCommand(
             "move",
             "Copy all data of a stopped single node into a new cluster. Waits until the new nodes run, with empty data directories and "
                 + "the option Restore, fills them, and verifies each copy before they serve. Then the single node no longer starts. "
-                + "Exit code 1 if the directory is in use or the cluster refuses, and 3 after --wait.",
+                + "Exit code 1 if the directory is in use, the ClusterId differs or the cluster refuses, and 3 after --wait.",
             $"{program.Prefix}move data/localhost",
             $"{program.Prefix}move data/localhost {program.Elsewhere}"
         )
         {
             directory,
             wait,
+            newId,
         };
         command.Advice = "Run the same command again. The directory is unchanged.";
         runner.Handle(command, async (parsed, cancellationToken) =>
@@ -47,6 +53,8 @@ internal static class MoveCommand
                     answer = Answer.Failure(ExitCode.Unknown, "not-ready", $"{late} {StartAdvice}");
                     return;
                 }
+                if ((parsed.GetValue(newId) ?? node.ClusterId) is { } clusterId)
+                    await RequireClusterIdAsync(cluster, clusterId, cancellationToken);
                 var job = new BackupJob(new BackupRoute(cluster), Stage("Copying"), runner.Time)
                 {
                     // For the application, a move is a restart.
@@ -100,6 +108,19 @@ internal static class MoveCommand
     private static bool IsAbsence(UnreachableException exception) =>
         exception.InnerException is not HttpRequestException failure
         || failure.HttpRequestError is HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError;
+
+    /// <summary>A cluster keeps its id, so the new nodes would refuse the application permanently.</summary>
+    private static async Task RequireClusterIdAsync(IClusterAccess cluster, string expected, CancellationToken token)
+    {
+        if ((await cluster.AskAsync(node => node.GetStatusAsync(token), token)).ClusterId is { } found && found != expected)
+            throw new BackupException(
+                $"The application has the ClusterId '{expected}', and the new nodes have '{found}', so they would refuse it. Nothing was "
+                    + "moved. If the application changes to the id of the new nodes, name that id with --new-cluster-id. Otherwise stop "
+                    + "the new nodes, and delete their data directories. With TLS, make certificates for the application's id (option "
+                    + "--id of 'actors certificates init'). Then start the nodes with that id as Orleans:ClusterId, or actors-node with "
+                    + $"--cluster-id {ShellText.Quote(expected)}"
+            );
+    }
 
     private static async Task<BackupSummary> RestoreAsync(BackupJob job, StoppedNode node, CancellationToken cancellationToken)
     {

@@ -7,6 +7,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Orleans.Configuration;
 
 namespace Actors.Tool.Tests;
 
@@ -124,6 +125,28 @@ public sealed class MoveTests : FakeNodeTests, IDisposable
         Accept();
         await ExpectAsync(0);
         Assert.True(File.Exists(Mark));
+    }
+
+    [Fact]
+    public async Task Nodes_with_another_ClusterId_get_no_data_unless_the_command_names_that_id()
+    {
+        using (var single = Build(new(), silo => silo.UseWriteOnceLocalhost(FreePorts.Consecutive(3), Old).Configure<ClusterOptions>(Name)))
+        {
+            await single.StartAsync(Token);
+            await single.StopAsync(Token);
+        }
+        Accept();
+        Node.Status = ClusterNodesTests.StatusOf(Node) with { ClusterId = "default" };
+        await ExpectAsync(1, $"--cluster-id {ShellText.Quote("my shop")}");
+        await ExpectAsync(1, "'default'", "--new-cluster-id", "other");
+        Assert.Empty(_backups);
+        Assert.False(File.Exists(Mark));
+
+        await ExpectAsync(0, "", "--new-cluster-id", "default");
+        Node.Status = ClusterNodesTests.StatusOf(Node) with { ClusterId = "my shop" };
+        await ExpectAsync(0);
+
+        static void Name(ClusterOptions options) => options.ClusterId = "my shop";
     }
 
     [Fact]
