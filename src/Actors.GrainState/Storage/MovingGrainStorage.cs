@@ -25,6 +25,13 @@ internal sealed class MovingGrainStorage(WriteOnceGrainStorage here, IGrainStora
             + "copies it again."
     );
 
+    private static readonly Action<ILogger, string, long, long, Exception?> NotFound = LoggerMessage.Define<string, long, long>(
+        LogLevel.Warning,
+        new EventId(2, nameof(NotFound)),
+        "A migration pass has found no state '{State}' for {NotFound} of {Grains} grains. If these grains have states, correct the "
+            + "state's name or the ids, and repeat the pass before you remove MoveFrom."
+    );
+
     private readonly ILogger _logger = loggers.CreateLogger(LogCategories.Move);
     private readonly StateCopies _copies = new(here, other, movesIn: true);
 
@@ -91,6 +98,8 @@ internal sealed class MovingGrainStorage(WriteOnceGrainStorage here, IGrainStora
                 }
             })
             .ConfigureAwait(false);
+        if (counts.NotFound > 0)
+            NotFound(_logger, stateName, counts.NotFound, counts.Grains, null);
         return counts;
     }
 
@@ -100,6 +109,7 @@ internal sealed class MovingGrainStorage(WriteOnceGrainStorage here, IGrainStora
             Grains = counts.Grains + 1,
             MovedIn = counts.MovedIn + (change is Leveled.MovedIn ? 1 : 0),
             CopiedBack = counts.CopiedBack + (change is Leveled.Copied or Leveled.Cleared ? 1 : 0),
+            NotFound = counts.NotFound + (change is Leveled.NotFound ? 1 : 0),
             Failed = counts.Failed + (change is Leveled.Failed ? 1 : 0),
         };
 

@@ -6,6 +6,7 @@ namespace Actors.GrainState.Storage;
 internal enum Leveled
 {
     None,
+    NotFound,
     MovedIn,
     Copied,
     Cleared,
@@ -46,8 +47,10 @@ internal sealed class StateCopies(WriteOnceGrainStorage here, IGrainStorage othe
                 var there = here.Empty<T>();
                 await other.ReadStateAsync(stateName, grainId, there).ConfigureAwait(false);
                 var latest = await here.FindAsync<T>(stateName, grainId).ConfigureAwait(false);
-                if (movesIn && latest is null && there.RecordExists)
+                if (movesIn && latest is null)
                 {
+                    if (!there.RecordExists)
+                        return Leveled.NotFound;
                     await here.BeginAsync(stateName, grainId, there.State).ConfigureAwait(false);
                     return Leveled.MovedIn;
                 }

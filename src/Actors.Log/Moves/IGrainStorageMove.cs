@@ -12,8 +12,8 @@ public interface IGrainStorageMove
 {
     /// <summary>
     /// Compares the state of each grain in both storages, and makes both the same. A state that was never in the registers is copied there.
-    /// From then on the registers count, and the other storage gets what they have. A sweep that changes nothing shows that both storages
-    /// have the same states.
+    /// From then on the registers count, and the other storage gets what they have. A sweep that finds every state and changes nothing
+    /// shows that both storages have the same states for these ids.
     /// </summary>
     /// <remarks>Sixteen grains are compared at a time. If a grain fails, the sweep logs the cause, counts the grain and goes on. It can be
     /// repeated at any time, on any silo.</remarks>
@@ -43,6 +43,10 @@ public sealed record MoveCounts
 
     /// <summary>The states that it has copied or cleared in the other storage, because the registers had a later one.</summary>
     public long CopiedBack { get; init; }
+
+    /// <summary>The grains whose state the other storage lacks, and the registers have never had. Unless these grains have no state, the
+    /// name of the state or their ids are wrong, and their states have not moved.</summary>
+    public long NotFound { get; init; }
 
     /// <summary>The grains that failed. The log has the causes.</summary>
     public long Failed { get; init; }

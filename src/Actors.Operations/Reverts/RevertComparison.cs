@@ -93,7 +93,8 @@ internal sealed class RevertComparison(ILiveData data, RevertHeader header, Reve
         if (step.ETag is not null && (Differs(atEnd) || (isWrittenAfterNext && Differs(atNext))))
             plan.Tally.AddDamaged(step);
 
-        bool Differs(byte[]? value) => value is null || step.After is null ? value != step.After : !value.AsSpan().SequenceEqual(step.After);
+        bool Differs(byte[]? value) =>
+            value is null || step.After is null ? value != step.After : !value.AsSpan().SequenceEqual(step.After);
     }
 
     /// <summary>Null if there is no such backup or state.</summary>

@@ -148,11 +148,30 @@ public sealed class MovingGrainStorageTests
             await WriteAsync(_other, 1, grain);
         var progress = new Reports();
         var counts = await _moving.SweepAsync<Cart>("cart", grains.ToAsyncEnumerable(), progress, Token);
-        Assert.Equal(new MoveCounts { Grains = 100, MovedIn = 60 }, counts);
+        Assert.Equal(
+            new MoveCounts
+            {
+                Grains = 100,
+                MovedIn = 60,
+                NotFound = 40,
+            },
+            counts
+        );
         Assert.Equal(Enumerable.Range(1, 100).Select(i => (long)i), progress.Select(report => report.Grains));
         var here = new CartStorage(_registers).Open();
         foreach (var (i, grain) in grains.Index())
             Assert.Equal(i < 60 ? 1 : null, await ItemsAsync(here, grain));
+    }
+
+    [Fact]
+    public async Task A_sweep_with_a_wrong_name_does_not_look_finished_and_a_cleared_state_counts_as_found()
+    {
+        await WriteAsync(_other, 1);
+        var wrong = await _moving.SweepAsync<Cart>("Cart", new[] { Grain }.ToAsyncEnumerable(), cancellationToken: Token);
+        Assert.Equal(new MoveCounts { Grains = 1, NotFound = 1 }, wrong);
+
+        await _moving.ClearStateAsync("cart", Grain, await ReadAsync(_moving));
+        Assert.Equal(new MoveCounts { Grains = 1 }, await SweepAsync(_moving));
     }
 
     [Fact]
