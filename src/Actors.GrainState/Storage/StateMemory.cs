@@ -13,9 +13,9 @@ namespace Actors.GrainState.Storage;
 internal sealed class StateMemory(long memory, TimeSpan waitMax, TimeProvider time)
 {
     private const int LargeAbove = 1024 * 1024,
-        OverdraftTimes = 6;
+        OverdraftTimes = 3;
 
-    private readonly ByteBudget _writes = new(memory / 16, waitMax, time),
+    private readonly ByteBudget _writes = new(memory / 8, waitMax, time),
         _reads = new(memory / 16, waitMax, time);
 
     /// <summary>Whether the states of a class give the same bytes again. Those with a clock, a random cipher or a reentrant grain may

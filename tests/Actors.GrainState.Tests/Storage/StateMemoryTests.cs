@@ -21,7 +21,7 @@ public sealed class StateMemoryTests
 
     public StateMemoryTests()
     {
-        _memory = new(48 * MiB, WaitMax, _time);
+        _memory = new(24 * MiB, WaitMax, _time);
         _carts = new(new MemoryRegisters()) { Memory = _memory };
         _storage = _carts.Open(stateBytesMax: 16 * MiB);
     }
