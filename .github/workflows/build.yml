@@ -5,12 +5,14 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_call:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  # In a call from release.yml, github.workflow is "release", whose group this workflow would wait for.
+  group: build-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
@@ -69,6 +71,19 @@ jobs:
           dotnet-version: 10.0.x
       - if: runner.os == 'macOS'
         run: brew install bash
+      # A runner's disk can start 80 % full, which a node reports as a problem. So the temporary files get a volume of their own.
+      - if: runner.os == 'macOS'
+        run: |
+          hdiutil create -size 20g -type SPARSE -fs APFS -volname tests -attach "$RUNNER_TEMP/tests"
+          echo "TMPDIR=/Volumes/tests" >> "$GITHUB_ENV"
+      - if: runner.os == 'Windows'
+        shell: pwsh
+        run: |
+          "create vdisk file=$env:RUNNER_TEMP\tests.vhdx maximum=20480 type=expandable", "attach vdisk", "create partition primary",
+            "format fs=ntfs quick", "assign letter=T" | Set-Content "$env:RUNNER_TEMP\tests.txt"
+          diskpart /s "$env:RUNNER_TEMP\tests.txt"
+          New-Item -ItemType Directory T:\tmp
+          "TMP=T:\tmp", "TEMP=T:\tmp" | Add-Content $env:GITHUB_ENV
       - run: .ci/readme
       - if: ${{ !cancelled() }}
         run: dotnet test --logger trx

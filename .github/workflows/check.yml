@@ -19,7 +19,16 @@ jobs:
       image: debian:12
       # Tests leave orphans to be reaped, mount small disks, make namespaces, and start Chromium.
       options: --init --privileged --shm-size 1g
+      volumes:
+        - /usr/local/lib/android:/unused/android
+        - /usr/local/.ghcup:/unused/haskell
+        - /usr/share/dotnet:/unused/dotnet
+        - /usr/share/swift:/unused/swift
     steps:
+      # The runner of a private repository starts 80 % full, which a node reports as a problem. The container uses none of these tools.
+      - name: Free disk space
+        if: runner.environment == 'github-hosted'
+        run: find /unused -mindepth 2 -delete && df -h /tmp
       - run: apt-get update -qq && apt-get install -y -qq ca-certificates curl git libicu72 procps
       - uses: actions/checkout@v5
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"

@@ -15,6 +15,10 @@ env:
   NUGET_SOURCE: ${{ vars.NUGET_SOURCE }}
 
 jobs:
+  # All checks of the workflow "build", on the tagged commit.
+  checks:
+    uses: ./.github/workflows/build.yml
+
   build:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
@@ -45,7 +49,7 @@ jobs:
           overwrite: true
 
   publish:
-    needs: build
+    needs: [checks, build]
     if: needs.build.outputs.missing == ''
     runs-on: ubuntu-24.04
     timeout-minutes: 60
