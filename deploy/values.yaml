@@ -24,13 +24,15 @@ admissionPolicy: true
 tls:
   # A secret with ca.pem, and NAME.pem and NAME.key for each node and for the operator "backup".
   secret: ""
-  # An issuer of cert-manager, whose CSI driver then gives each pod a certificate.
+  # An issuer of cert-manager, whose CSI driver then gives each pod a certificate. Needs trustBundle or caKeepsKey.
   issuer: ""
   # The issuer's kind, such as ClusterIssuer, and its API group. Default: Issuer, and cert-manager.io.
   issuerKind: ""
   issuerGroup: ""
   # A ConfigMap whose ca.pem has all trusted CAs. Without it, a pod trusts the ca.pem of the secret, or the CA of its own certificate.
   trustBundle: ""
+  # Whether the issuer's root CA never gets a new key. A Certificate of cert-manager needs privateKey.rotationPolicy: Never for that.
+  caKeepsKey: false
 
 # The user and group of all pods. "auto" leaves both to the platform, as OpenShift demands. Set it before the first start.
 userId: 1654

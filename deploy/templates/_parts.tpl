@@ -67,6 +67,9 @@
       {{- with $values.tls.issuerGroup }}
       csi.cert-manager.io/issuer-group: {{ quote . }}
       {{- end }}
+      {{- /* Renewed each week. By default, a pod would keep a certificate for 60 days, and the CA that came with it may expire after 30. */}}
+      csi.cert-manager.io/duration: 720h
+      csi.cert-manager.io/renew-before: 552h
       csi.cert-manager.io/uri-sans: actors://{{ $values.clusterId }}/{{ index . 1 }}
       {{- if hasPrefix "node/" (index . 1) }}
       csi.cert-manager.io/dns-names: {{ include "actors.domain" (first .) }}

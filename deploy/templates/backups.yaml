@@ -11,7 +11,7 @@ spec: {{ include "actors.claim" .Values.backups.storage }}
 
 {{- define "actors.follower" }}
 {{- $tool := (include "actors.toolPod" . | fromYaml).spec }}
-metadata: { name: {{ .Release.Name }}-follower, namespace: {{ quote .Release.Namespace }} }
+metadata: { name: {{ .Release.Name }}-follower, namespace: {{ quote .Release.Namespace }}, labels: null }
 spec:
   selector: { matchLabels: { role: {{ .Release.Name }}-follower } }
   template:
@@ -36,6 +36,9 @@ spec:
           {{- end }}
       volumes:
         {{- toYaml $tool.volumes | nindent 8 }}
+        {{- if not .Values.tls.trustBundle }}
+        - { name: trust, $patch: delete }
+        {{- end }}
         - { name: chains, persistentVolumeClaim: { claimName: {{ .Release.Name }}-chains } }
         {{- with .Values.backups.offsiteSecret }}
         - { name: rclone, secret: { secretName: {{ quote . }} } }

@@ -16,6 +16,11 @@
     $replicas $voters (sub $voters 1) $last | fail }}
 {{- end }}
 
+{{- if and .Values.tls.issuer (not .Values.tls.secret) (not .Values.tls.trustBundle) (not .Values.tls.caKeepsKey) }}
+  {{- print "tls.issuer needs tls.trustBundle, a ConfigMap whose ca.pem has the issuer's root CA. Otherwise the nodes lose their quorum when that "
+    "CA gets a new key, as cert-manager does by default at a renewal. If the root CA never gets a new key, set tls.caKeepsKey=true instead." | fail }}
+{{- end }}
+
 {{- range dig "spec" "volumeClaimTemplates" list $set }}
   {{- if ne (include "actors.bytes" .spec.resources.requests.storage) (include "actors.bytes" $.Values.storage.size) }}
     {{- print "Kubernetes cannot change storage.size of an existing StatefulSet, which has " .spec.resources.requests.storage

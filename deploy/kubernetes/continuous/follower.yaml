@@ -11,6 +11,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: follower
+  labels: { role: follower }
 spec:
   # A directory takes one follower.
   replicas: 1
@@ -44,6 +45,7 @@ spec:
           volumeMounts:
             - { name: chains, mountPath: /chains }
             - { name: certificates, mountPath: /certificates, readOnly: true }
+            - { name: trust, mountPath: /trust, readOnly: true }
             - { name: tmp, mountPath: /tmp }
         # A copy that fails ends this container, so it shows in the restarts of the pod. The follower goes on.
         - name: copy
@@ -61,6 +63,8 @@ spec:
         - name: chains
           persistentVolumeClaim: { claimName: chains }
         - name: certificates
+        - name: trust
+          configMap: { name: trust, optional: true }
         - name: tmp
           emptyDir: {}
         - name: rclone
