@@ -206,7 +206,7 @@ chart_nulls() {
 chart_platforms() {
   local all=restore.enabled=true,tls.secret=,tls.issuer=ca,tls.caKeepsKey=true
   enter platforms
-  ! render tls.secret=,tls.issuer=ca &> "$work/error" && grep -q tls.trustBundle "$work/error" || fail "an issuer needs no trusted CAs"
+  refused "tls.issuer needs tls.trustBundle" render tls.secret=,tls.issuer=ca
   expect "the certificates for 30 days" 4 eval "render $all | grep -c 'duration: 720h'"
   [ "$(render monitoring.enabled=true -s templates/monitoring.yaml | as_json |
     jq -r '.spec.groups[]?.rules[].labels.namespace' | sort -u)" = platforms ] || fail "an alert lacks the label namespace"

@@ -41,6 +41,7 @@ internal static class ProblemNames
         QuotaNearlyFull = "quota-nearly-full",
         Overloaded = "overloaded",
         DiskNearlyFull = "disk-nearly-full",
+        DiskOnNetwork = "disk-on-network",
         BackupOld = "backup-old",
         BackupMissing = "backup-missing",
         BackupDamaged = "backup-damaged",

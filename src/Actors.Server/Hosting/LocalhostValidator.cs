@@ -42,7 +42,7 @@ internal sealed class LocalhostValidator(IServiceProvider services) : IValidateO
         );
     }
 
-    private static string? PlaceOf(EnvironmentVariables variables)
+    private string? PlaceOf(EnvironmentVariables variables)
     {
         foreach (var (variable, place) in Orchestrators)
             if (variables(variable) is { Length: > 0 })
@@ -50,6 +50,10 @@ internal sealed class LocalhostValidator(IServiceProvider services) : IValidateO
         // The terminals of a desktop inherit the variables of a service.
         if (variables("SYSTEMD_EXEC_PID") == $"{Environment.ProcessId}")
             return "as a service of systemd";
+        // AddWindowsService registers this lifetime only in a process that Windows has started as a service.
+        for (var type = services.GetService<IHostLifetime>()?.GetType(); type is not null; type = type.BaseType)
+            if (type.Name == "WindowsServiceLifetime")
+                return "as a Windows service";
         // Developers and builds work in the image of the SDK.
         return variables("DOTNET_RUNNING_IN_CONTAINER") is "true" or "1" && variables("DOTNET_SDK_VERSION") is null
             ? "in a container"

@@ -1,5 +1,6 @@
 using Actors.Operations;
 using Actors.Protocol.Node;
+using Actors.Server.Node;
 using Actors.Storage.RocksDb;
 
 namespace Actors.Server.Hosting;
@@ -15,6 +16,32 @@ internal static class NodeDirectory
 
     /// <summary>The directory of the registers of its clustering.</summary>
     public static string ClusterOf(string directory) => Path.Combine(directory, Cluster);
+
+    /// <summary>Refuses a new store on a file share. A store that is already there opens, so that an upgrade stops no node.</summary>
+    /// <exception cref="StoreException">The directory has no store, and is on a network file system.</exception>
+    public static void RequireOwnDisk(string directory, FileSystemOf? fileSystem)
+    {
+        if (!Directory.Exists(RegistersOf(directory)) && NetworkDisk.ProblemOf(Path.GetFullPath(directory), fileSystem) is { } problem)
+            throw new StoreException(
+                $"{problem} Give the node {NetworkDisk.Needed}. If this platform has only file shares, run the nodes elsewhere, and "
+                    + "this application as their guest, with Votes = false."
+            );
+    }
+
+    /// <summary>Keeps git from committing the stores, and so from putting an older copy back with a checkout.</summary>
+    public static void HideFromGit(string directory)
+    {
+        var file = Path.Combine(directory, ".gitignore");
+        try
+        {
+            if (!File.Exists(file))
+                File.WriteAllText(file, "*\n");
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            // The store reports a disk that fails.
+        }
+    }
 
     private static string StoreIn(string path) =>
         string.Join(

@@ -26,12 +26,13 @@ public static class UseWriteOnceLocalhostExtensions
     /// counts, and the arguments do not. So the same program runs as a node of a larger cluster.
     /// </summary>
     /// <remarks>Without such a configuration, each process is a cluster of its own. So outside the environment Development, the start fails
-    /// in a container, under an orchestrator and as a service of systemd, unless <see cref="WriteOnceNodeOptions.Acceptors"/> is set to
-    /// 1.</remarks>
+    /// in a container, under an orchestrator and as a service of systemd or Windows, unless
+    /// <see cref="WriteOnceNodeOptions.Acceptors"/> is set to 1.</remarks>
     /// <param name="builder">The silo.</param>
     /// <param name="port">The node uses this port and the two above it. 1 to 65,533.</param>
     /// <param name="dataDirectory">The directory of the stores, unless <see cref="WriteOnceNodeOptions.DataDirectory"/> is set. A relative
-    /// path begins at the current directory.</param>
+    /// path begins at the current directory. Outside the environment Development, the start fails if that directory is missing, and the
+    /// application's last start had its data in another one.</param>
     /// <returns>The same builder.</returns>
     public static ISiloBuilder UseWriteOnceLocalhost(this ISiloBuilder builder, int port = Port, string dataDirectory = DataDirectory)
     {

@@ -8,6 +8,7 @@ using Actors.Server.Singletons;
 using Actors.Server.Transport;
 using Actors.Storage.RocksDb;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.Providers;
@@ -89,8 +90,23 @@ public static class UseWriteOnceSiloBuilderExtensions
         {
             if (options.Acceptors == 1)
                 SingleNodePorts.RequireFree(services.GetRequiredService<OwnAddress>().Listen, NodePorts.Parse(options.Nodes[options.Node]));
-            NodeDirectory.Require(options.DataDirectory);
+            PrepareDirectory(services, options);
             return RocksDbRegisterStore.Open(NodeDirectory.RegistersOf(options.DataDirectory), node, options.ToStoreOptions());
         };
+    }
+
+    private static void PrepareDirectory(IServiceProvider services, WriteOnceNodeOptions options)
+    {
+        var host = services.GetRequiredService<IHostEnvironment>();
+        var isRelative = !Path.IsPathRooted(options.DataDirectory);
+        // Each checkout of a developer has data of its own, wherever that is.
+        var isDeveloped = host.IsDevelopment();
+        if (!isDeveloped && isRelative && options is { Node: LocalhostValidator.Node, Acceptors: 1 })
+            (services.GetService<LocalDirectory>() ?? LocalDirectory.OfUser())?.Claim(host.ApplicationName, options);
+        NodeDirectory.Require(options.DataDirectory);
+        if (!isDeveloped)
+            NodeDirectory.RequireOwnDisk(options.DataDirectory, services.GetService<FileSystemOf>());
+        if (isRelative)
+            NodeDirectory.HideFromGit(options.DataDirectory);
     }
 }

@@ -28,7 +28,8 @@ public sealed class WriteOnceNodeOptions
 
     /// <summary>The directory of this node's stores, on a local disk. No other node or program may use the directory. Required.</summary>
     /// <remarks>The node creates it. A node that has lost it does not vote until the cluster has replaced the node: see
-    /// <see cref="Clustering.IClusterOperator"/>.</remarks>
+    /// <see cref="Clustering.IClusterOperator"/>. Outside the environment Development, a node creates no store on a network file
+    /// system.</remarks>
     public string DataDirectory { get; set; } = "";
 
     /// <summary>The certificates of this node. Either all nodes and clients use TLS, or none does. Default: null, no TLS.</summary>

@@ -16,6 +16,7 @@ internal static class ProblemOrder
         NodeUnreachable,
         NodeNotVoting,
         DiskNearlyFull,
+        DiskOnNetwork,
         CertificateExpiring,
         UnderReplicated,
         // A silo fails the application's calls, or is silent.

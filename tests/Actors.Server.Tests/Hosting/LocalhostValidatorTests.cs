@@ -34,6 +34,17 @@ public sealed class LocalhostValidatorTests
         Assert.Equal("localhost", NodeOf(environment, variables));
 
     [Fact]
+    public void A_Windows_service_is_refused() =>
+        Assert.Contains(
+            "runs as a Windows service",
+            Assert
+                .Throws<OrleansConfigurationException>(() =>
+                    NodeOf("Production", "A=b", silo => silo.Services.AddSingleton<IHostLifetime, WindowsServiceLifetime>())
+                )
+                .Message
+        );
+
+    [Fact]
     public void A_deployed_process_starts_if_it_is_told_that_it_is_alone() =>
         Assert.Equal("localhost", NodeOf("Production", Pod, silo => silo.UseWriteOnce(options => options.Acceptors = 1)));
 
@@ -79,5 +90,12 @@ public sealed class LocalhostValidatorTests
     {
         var all = variables.Replace("own", $"{Environment.ProcessId}").Split(' ').Select(variable => variable.Split('='));
         return name => all.SingleOrDefault(variable => variable[0] == name)?[1];
+    }
+
+    private sealed class WindowsServiceLifetime : IHostLifetime
+    {
+        public Task WaitForStartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+        public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
     }
 }

@@ -61,6 +61,29 @@ public sealed class CertificateProblemsTests : IDisposable
         int Warnings() => _log.All.Count(line => line.Level == LogLevel.Warning);
     }
 
+    /// <summary>As under cert-manager, where a ConfigMap has the trusted CAs.</summary>
+    [Fact]
+    public async Task A_certificate_of_a_CA_with_a_new_key_is_listed_and_waits_until_that_CA_is_trusted()
+    {
+        var (former, peer) = (_files.Authority, _files.Of(ClusterRole.Node, "n2"));
+        var options = _files.Write(Issue(days: 35));
+        using var loggers = LoggerFactory.Create(logging => logging.AddProvider(_log));
+        using var certificates = new ClusterCertificates(options, "default", loggers.CreateLogger<ClusterCertificates>(), _time);
+        var shown = certificates.Own.Thumbprint;
+
+        _files.Authority = TestCertificates.NewAuthority();
+        var renewed = _files.Of(ClusterRole.Node, "n1");
+        TestCertificates.Replace(options, renewed);
+        _time.Advance(ClusterCertificates.Interval);
+        var findings = await new CertificateProblems(new(certificates)).FindProblemsAsync(TestContext.Current.CancellationToken);
+        Assert.Equal((shown, ProblemNames.SettingRejected), (certificates.Own.Thumbprint, Assert.Single(findings).Kind));
+
+        TestCertificates.Trust(options, former, _files.Authority);
+        _time.Advance(ClusterCertificates.Interval);
+        Assert.Equal((renewed.Thumbprint, null), (certificates.Own.Thumbprint, certificates.FilesProblem));
+        Assert.NotNull(certificates.Identify(peer, [ClusterRole.Node], "A test"));
+    }
+
     private X509Certificate2 Issue(int days) =>
         _files.Authority.Issue(new CertifiedName(ClusterRole.Node, "n1"), [], DateTimeOffset.UtcNow - Age, Age + TimeSpan.FromDays(days));
 }
