@@ -77,6 +77,7 @@ internal static class ProblemNames
         SingleNode = "single-node",
         SilosDiffer = "silos-differ",
         SilosKeepDiffering = "silos-keep-differing",
+        DirectoryMixed = "directory-mixed",
         SiloRefused = "silo-refused",
         SiloOutdated = "silo-outdated",
         PurgeWaiting = "purge-waiting",

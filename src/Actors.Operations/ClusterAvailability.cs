@@ -36,15 +36,18 @@ internal static class Headlines
             return (ClusterAvailability.Failing, "Storage calls fail: writes are refused, because disks are almost full.");
         string[] busy = [.. status.Problems.Where(problem => problem.Name == ProblemNames.Overloaded).Select(problem => problem.Subject)];
         var overload = busy is [] ? null : $"{Amounts.OfNames(busy)} {(busy is [_] ? "is" : "are")} overloaded";
+        var andOverload = overload is null ? "" : $", and {overload}";
         if (status.Survives is { } survives ? survives.Nodes == 0 : down is not [] || members.Count < 3)
             return (
                 ClusterAvailability.WithoutRedundancy,
-                $"The application works without redundancy: {cause}{(overload is null ? "" : $", and {overload}")}."
+                status.LacksApplication
+                    ? $"No guest runs the application, and storage works without redundancy: {cause}{andOverload}."
+                    : $"The application works without redundancy: {cause}{andOverload}."
             );
         return (
             ClusterAvailability.Redundant,
-            overload is not null ? $"Storage works, with redundancy, but calls wait or are shed: {overload}."
-            : status is { IsFromServer: true, Guests: [] } ? "Storage works, with redundancy, but no guest runs the application."
+            status.LacksApplication ? $"Storage works, with redundancy, but no guest runs the application{andOverload}."
+            : overload is not null ? $"Storage works, with redundancy, but calls wait or are shed: {overload}."
             : status.ProblemList.NeedsAttention ? "Storage works, with redundancy."
             : "All works."
         );

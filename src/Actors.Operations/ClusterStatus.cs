@@ -57,6 +57,9 @@ public sealed record ClusterStatus
     /// <summary>Whether the node that was asked is a server, which runs no application. False from nodes before 0.9.</summary>
     public bool IsFromServer { get; init; }
 
+    /// <summary>Whether servers run without a guest.</summary>
+    internal bool LacksApplication => IsFromServer && Guests is [];
+
     /// <summary>The id of the cluster: <c>ClusterOptions.ClusterId</c>. Null from nodes of earlier versions.</summary>
     public string? ClusterId { get; init; }
 

@@ -107,9 +107,9 @@ internal sealed class ClientAdapterFactory(string name, string serviceId, IGrain
                 )
             {
                 // A gateway logs each call that it cannot decode.
-                await Task.Delay(TimeSpan.FromMilliseconds(exception is TypeLoadException ? 1000 : 100), time).ConfigureAwait(false);
+                await Task.Delay(TimeSpan.FromMilliseconds(IsUndecoded(exception) ? 1000 : 100), time).ConfigureAwait(false);
             }
-            catch (TypeLoadException exception)
+            catch (Exception exception) when (IsUndecoded(exception))
             {
                 // A gateway without this package cannot decode the call.
                 throw new SiloUnavailableException(
@@ -119,4 +119,6 @@ internal sealed class ClientAdapterFactory(string name, string serviceId, IGrain
                 );
             }
     }
+
+    private static bool IsUndecoded(Exception exception) => exception is TypeLoadException or { InnerException: TypeLoadException };
 }

@@ -2,6 +2,7 @@ using System.Text;
 using Actors.Dashboard.Tests;
 using Actors.Log.Locks;
 using Actors.Protocol.Register;
+using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Pages.Tests;
@@ -30,6 +31,35 @@ public sealed class BrowsedDashboardTests(Browser browser, Application applicati
             await Expect(visitor.Page.Locator("[data-lock=front]")).ToBeVisibleAsync();
         await Expect(input).ToHaveValueAsync("doors");
         visitor.AssertQuiet();
+    }
+
+    [Theory, InlineData("hangs"), InlineData("is killed"), InlineData("is behind a proxy")]
+    public async Task A_page_whose_server_is_silent_shows_no_old_verdict(string how)
+    {
+        application.Cluster.Nodes = Three;
+        await using var visitor = await browser.VisitAsync(url: application.Url);
+        var (page, headline) = (visitor.Page, visitor.Page.Locator(".headline"));
+        await page.Clock.InstallAsync();
+        await page.GotoAsync("/cluster");
+        await Expect(headline).ToContainTextAsync("works");
+        var asked = new TaskCompletionSource<IRoute>(TaskCreationOptions.RunContinuationsAsynchronously);
+        await page.RouteAsync("**/cluster", route =>
+        {
+            asked.TrySetResult(route);
+            return how == "hangs" ? Task.CompletedTask
+                : how == "is killed" ? route.AbortAsync()
+                : route.FulfillAsync(new() { Status = 502 });
+        });
+        var request = await asked.Task;
+        await page.Clock.FastForwardAsync(how == "hangs" ? 5000 : 0);
+
+        await Expect(headline).ToContainTextAsync("The status is unknown");
+        await Expect(page.Locator("#silent")).ToBeVisibleAsync();
+
+        await page.UnrouteAllAsync(new() { Behavior = UnrouteBehavior.IgnoreErrors });
+        await Record.ExceptionAsync(() => request.AbortAsync());
+        await Expect(headline).ToContainTextAsync("works");
+        await Expect(page.Locator("#silent")).ToBeHiddenAsync();
     }
 
     [Fact]

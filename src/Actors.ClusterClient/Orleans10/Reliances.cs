@@ -265,6 +265,13 @@ internal static class Reliances
             "Orleans.Messaging.GatewayManager knownGateways",
             "Orleans.Runtime.Messaging.ConnectionManager GetConnection(SiloAddress)"
         ),
+        new(
+            "GenericClasses",
+            GuardsData: false,
+            "a client that starts while only servers run may never find the class of a generic grain",
+            Core,
+            "Orleans.GrainInterfaceTypeToGrainTypeResolver _genericMapping"
+        ),
     ];
 
     public static Reliance[] OfStreamClient { get; } =

@@ -53,6 +53,7 @@ internal sealed class Sources
         );
         Logs = new(name => new LogWatch(services.GetRequiredService<IRegisters>(), name, Time), Time);
         Locks = services.GetService<ShownLocks>() ?? new(services, Time);
+        Locks.IsAsked = true;
         _application.ApplicationStopping.Register(() =>
         {
             Logs.CloseAfter(TimeSpan.Zero);

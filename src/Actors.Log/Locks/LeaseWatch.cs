@@ -43,6 +43,17 @@ internal sealed class LeaseWatch(TimeProvider time, double drift)
         }
     }
 
+    /// <summary>A query has returned this state. For a watch that follows no commands.</summary>
+    public void OnQueried(LockState state)
+    {
+        lock (_lock)
+        {
+            if (!ReferenceEquals(state, _last))
+                NoteAll(state);
+            _last = state;
+        }
+    }
+
     /// <summary>Completes when the next command is applied.</summary>
     public Task AppliedAsync()
     {

@@ -302,7 +302,7 @@ public sealed class LockLeases
         new(outcome, other is null ? null : Told(other, _watch.LeftOf(lockName, other)));
 
     private LockGrant? Find(string lockName, LockState state) =>
-        state.GrantOf(lockName) is { } grant && _watch.LeftOf(lockName, grant) is var left && left > TimeSpan.Zero
+        state.GrantOf(lockName) is { } grant && _machine.ShownLeftOf(lockName, grant) is var left && left > TimeSpan.Zero
             ? Told(grant, left)
             : null;
 

@@ -11,11 +11,12 @@ internal sealed class LockMachine : IAsyncDisposable
 
     private readonly ReplicatedStateMachine<LockState, LockCommand, LockChange> _machine;
     private readonly MachineQuota _quota;
+    private readonly LeaseWatch? _seen;
     private volatile bool _hasGroups;
 
     public LockMachine(IRegisters registers, string name, LockOptions options, TimeProvider time, ILoggerFactory? loggers)
     {
-        (Watch, _quota) = (new LeaseWatch(time, options.Drift), options.Quota);
+        (Watch, _quota, _seen) = (new LeaseWatch(time, options.Drift), options.Quota, options.Seen);
         // The log keeps the system's clock. Otherwise a test that sets the time of leases would stop the log.
         _machine = new(registers, name, LockState.Empty, Apply, options.Machine, loggers: loggers)
         {
@@ -23,6 +24,7 @@ internal sealed class LockMachine : IAsyncDisposable
             // Only a process that holds several locks asks for groups. One that looks at locks writes nothing.
             IsPatient = true,
             HasLeases = true,
+            Role = _seen is null ? MachineRole.Member : MachineRole.Onlooker,
             Renews = static command => command.Action is LockAction.Renew or LockAction.RenewGroup ? command.Lease : null,
             Restored = static (state, least) => state.Restored(least),
             Limit = new(_quota, SizeOf, "locks", Remedy),
@@ -46,8 +48,16 @@ internal sealed class LockMachine : IAsyncDisposable
         _machine.ExecuteAsync(command, cancellationToken);
 
     /// <summary>The locks with all changes that were answered before the call.</summary>
-    public async Task<LockState> QueryAsync(CancellationToken cancellationToken) =>
-        (await _machine.QueryAsync(cancellationToken).ConfigureAwait(false)).State;
+    public async Task<LockState> QueryAsync(CancellationToken cancellationToken)
+    {
+        var state = (await _machine.QueryAsync(cancellationToken).ConfigureAwait(false)).State;
+        _seen?.OnQueried(state);
+        return state;
+    }
+
+    /// <summary>The time until a grant is over, from its first sight in this process.</summary>
+    public TimeSpan ShownLeftOf(string name, LockHold grant) =>
+        TimeSpan.FromTicks(Math.Min(Watch.LeftOf(name, grant).Ticks, _seen?.LeftOf(name, grant).Ticks ?? long.MaxValue));
 
     /// <summary>The locks as this process knows them, with all of its own commands that were answered.</summary>
     public async Task<LockState> QueryStaleAsync(CancellationToken cancellationToken) =>

@@ -37,6 +37,9 @@ public sealed record LockOptions
     /// <summary>The options of the state machine that keeps the locks.</summary>
     public StateMachineOptions Machine { get; init; } = new();
 
+    /// <summary>What earlier objects of this process have seen of the service. It only shortens the leases that are shown.</summary>
+    internal LeaseWatch? Seen { get; init; }
+
     /// <exception cref="ArgumentException">An option is out of its range.</exception>
     internal LockOptions Validated()
     {

@@ -24,6 +24,12 @@ internal sealed class NodeCommand : SettingsCommand
         Add("--acceptors", "1|3|5", Of("Acceptors"), "How many nodes keep each register; 1 for a cluster of one. [default: 3]");
         Add("--join", null, Of("Join"), "With an empty --data, wait until a running cluster adds this node: 'actors add'.");
         Add("--restore", null, Of("Restore"), "With an empty --data, wait until 'actors restore' has filled the new cluster.");
+        Add(
+            "--distributed-directory",
+            null,
+            Of("DistributedDirectory"),
+            "Take part in Orleans' distributed grain directory, as the guests do."
+        );
         Add("--listen", "ADDRESS", Of("ListenAddress"), "Where its three ports listen, as in 0.0.0.0. [default: its address in --cluster]");
         Add("--tls-ca", "FILE", Of("Tls:CaFile"), "The authorities whose certificates are trusted, in PEM. [default: no TLS]");
         Add(

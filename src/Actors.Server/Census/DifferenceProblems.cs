@@ -33,7 +33,7 @@ internal sealed class DifferenceProblems(
             differences.Add(
                 new(Earlier, [("none (release 0.5)", earlier), ("present", [.. silos.Select(silo => silo.Id)])], MayLast: true)
             );
-        var found = differences.Select(difference => FindingOf(difference, limit));
+        var found = differences.Select(difference => FindingOf(difference, limit)).Append(DirectoryUse.FindMixed(silos)).OfType<Finding>();
         return [.. found.UnionBy(OfAbsent([.. running.Select(silo => silo.Id)], limit), finding => finding.Subject)];
     }
 

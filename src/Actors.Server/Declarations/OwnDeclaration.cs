@@ -19,7 +19,7 @@ internal sealed class OwnDeclaration(IServiceProvider services)
 
     private readonly TaskCompletionSource _decided = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    public SiloDeclaration Value => field ??= Gather();
+    public SiloDeclaration Value => field ??= DirectoryUse.Declare(Gather(), services);
 
     /// <summary>Ends when the cluster has first decided whether to admit the silo.</summary>
     public Task Decided => _decided.Task;

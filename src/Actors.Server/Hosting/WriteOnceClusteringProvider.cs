@@ -1,9 +1,11 @@
 using System.Net;
+using Actors.ClusterClient.Orleans10;
 using Actors.ClusterClient.Tls;
 using Actors.Server.Node;
 using Actors.Settings;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Orleans.Configuration;
 using Orleans.Providers;
 
 [assembly: RegisterProvider(WriteOnceServices.Name, "Clustering", "Silo", typeof(Actors.Server.Hosting.WriteOnceClusteringProvider))]
@@ -40,6 +42,8 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
         nameof(WriteOnceNodeOptions.MaxOpenFiles),
         nameof(WriteOnceNodeOptions.HoldActivations),
         nameof(WriteOnceNodeOptions.Insecure),
+        nameof(DistributedDirectory),
+        nameof(GrainDirectoryOptions.RangeLeaseDuration),
         nameof(WriteOnceClientOptions.OperationTimeout),
         $"Tls:{nameof(ClusterTlsOptions.CaFile)}",
         $"Tls:{nameof(ClusterTlsOptions.CertificateFile)}",
@@ -85,6 +89,7 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
                 options.Insecure = section.Flag(nameof(options.Insecure)) ?? options.Insecure;
             }
         );
+        AddDirectory(builder, section);
     }
 
     public void Configure(IClientBuilder builder, string? name, IConfigurationSection section)
@@ -99,6 +104,17 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
                 options.Tls = Tls(section) ?? options.Tls;
             }
         );
+    }
+
+    /// <summary>For servers, which have no code of the application that could add it.</summary>
+    private static void AddDirectory(ISiloBuilder builder, IConfigurationSection section)
+    {
+        var value = section[nameof(DistributedDirectory)];
+        var isFlag = bool.TryParse(value, out var isOn);
+        if (isFlag ? isOn : !string.IsNullOrEmpty(value))
+            DistributedDirectory.AddTo(builder, isFlag ? null : value);
+        if (section.Time(nameof(GrainDirectoryOptions.RangeLeaseDuration)) is { } lease)
+            builder.Configure<GrainDirectoryOptions>(options => options.RangeLeaseDuration = lease);
     }
 
     /// <summary>A section without a ProviderType may be meant for another provider, so all its keys must be known.</summary>

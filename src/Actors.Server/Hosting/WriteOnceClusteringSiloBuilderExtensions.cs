@@ -101,7 +101,11 @@ public static class WriteOnceClusteringSiloBuilderExtensions
         ApplicationMap.Add(builder.Services);
         builder.Services.TryAddSingleton<OperationPipeline>();
         builder.Services.AddSingleton<OperatorPort>();
-        builder.Services.AddSingleton<ShownLocks>();
+        builder.Services.AddSingleton(static services => new ShownLocks(services, services.OwnClock())
+        {
+            IsAsked = services.GetRequiredService<IOptions<WriteOnceClusteringOptions>>().Value.Votes,
+        });
+        builder.Services.AddHostedService<LockSampler>();
         // By a factory: without AddWriteOnce, a host that validates its services would miss their parts.
         builder.Services.AddSingleton(static services => ActivatorUtilities.CreateInstance<ClusterCompaction>(services));
         builder.Services.AddSingleton<IRepairHost>(static services => ActivatorUtilities.CreateInstance<RepairHost>(services));

@@ -10,7 +10,10 @@ namespace Actors.Server.Membership;
 internal sealed class Gateways(TableVersions versions, RetryingRegisters registers, Func<string?> refusal, TimeProvider time)
 {
     /// <summary>The role of <c>actors-node</c> in the table: Orleans writes the name of the program there.</summary>
-    private const string Server = "Actors.Node";
+    public const string Server = "Actors.Node";
+
+    /// <summary>Ends the address of a server's gateway. Orleans reads only the host and the port.</summary>
+    public const string ServerMark = "?server";
 
     private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(1);
 
@@ -32,7 +35,8 @@ internal sealed class Gateways(TableVersions versions, RetryingRegisters registe
         [
             .. active
                 .Where(row => !hasApplication || row.Role != Server)
-                .Select(row => SiloAddress.New(row.Silo.Endpoint.Address, row.ProxyPort, row.Silo.Generation).ToGatewayUri().ToString()),
+                .Select(row => SiloAddress.New(row.Silo.Endpoint.Address, row.ProxyPort, row.Silo.Generation).ToGatewayUri())
+                .Select(gateway => $"{gateway}{(hasApplication ? "" : ServerMark)}"),
         ];
     }
 

@@ -46,6 +46,7 @@ public static class WriteOnceClusteringClientBuilderExtensions
         builder.Services.Insert(0, ServiceDescriptor.Singleton<IConfigureOptions<TypeManagementOptions>>(AskForClassesOften));
         HostResolver.Add(builder.Services);
         LastKnownClasses.Add(builder.Services);
+        StoppedApplication.Add(builder.Services);
         builder.StayConnected();
         builder.Services.TryAddSingleton(TimeProvider.System);
         builder.Services.AddClusterCertificates(services => services.GetRequiredService<IOptions<WriteOnceGatewayOptions>>().Value.Tls);

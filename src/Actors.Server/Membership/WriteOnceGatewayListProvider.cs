@@ -20,6 +20,7 @@ internal sealed class WriteOnceGatewayListProvider : IGatewayListProvider, IDisp
     private readonly NodeClient _client;
     private int _next = Random.Shared.Next(1 << 20);
     private string[] _known = [];
+    private string[] _before = [];
 
     public WriteOnceGatewayListProvider(
         IOptions<WriteOnceGatewayOptions> options,
@@ -40,6 +41,9 @@ internal sealed class WriteOnceGatewayListProvider : IGatewayListProvider, IDisp
     public TimeSpan MaxStaleness { get; }
 
     public bool IsUpdatable => true;
+
+    /// <summary>Whether calls go through servers, or did until the latest refresh.</summary>
+    public bool UsesServers => _known.Concat(_before).Any(gateway => gateway.EndsWith(Gateways.ServerMark, StringComparison.Ordinal));
 
     public Task InitializeGatewayListProvider() => Task.CompletedTask;
 
@@ -62,7 +66,7 @@ internal sealed class WriteOnceGatewayListProvider : IGatewayListProvider, IDisp
                 deadline.CancelAfter(_timeout);
                 var gateways = await _client.GetAsync(node, null, _path, WireJson.Default.StringArray, deadline.Token);
                 // While the only silo restarts, none is active. Without a gateway, the client's next call would fail although it is back.
-                _known = gateways.Length > 0 ? gateways : _known;
+                (_before, _known) = (_known, gateways.Length > 0 ? gateways : _known);
                 return [.. _known.Select(gateway => new Uri(gateway))];
             }
             catch (Exception exception) when (!cancellationToken.IsCancellationRequested)

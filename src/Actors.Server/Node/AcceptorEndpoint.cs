@@ -188,6 +188,9 @@ internal sealed partial class AcceptorEndpoint(
     public NodeView Describe() =>
         new(Name, Answers: true, Node.NotVotingReason, Node.Incarnation, Node.StoreId) { DiskAlmostFull = host.AlmostFull };
 
+    /// <summary>Null once the registers have stopped.</summary>
+    public NodeView? DescribeIfRunning() => host.IsRunning ? Describe() : null;
+
     private static async Task<byte[]> AnswerAsync(PaxosNode node, AcceptorRequest request) =>
         BatchCodec.Encode(await node.ProcessAsync(request, goesOnBriefly: true).ConfigureAwait(false));
 

@@ -9,14 +9,16 @@ using Actors.Server.Backups;
 using Actors.Server.Changes;
 using Actors.Server.Membership;
 using Actors.Server.Transport;
+using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.Logging;
 
 namespace Actors.Server.Node;
 
 /// <summary>The HTTP/2 endpoints of a node's cluster transport. A request for another node or another cluster does not reach the
 /// acceptors.</summary>
-internal sealed class NodeEndpoints(MembershipHost node)
+internal sealed class NodeEndpoints(MembershipHost node, CallerPlaces places)
 {
     private readonly BodyBudget _bodies = new(Wire.BodiesBytesMax);
     private readonly GuestEndpoint _guests = new(node);
@@ -73,6 +75,8 @@ internal sealed class NodeEndpoints(MembershipHost node)
         var endpoint = request.Path.Value?.TrimStart('/');
         if (HasTls && ProblemOf(CallerOf(context), endpoint) is { } problem)
             return RefuseAsync(context, StatusCodes.Status403Forbidden, $"The certificate does not allow this: {problem}");
+        if (!HasPlace(context, endpoint))
+            return RefuseAndCloseAsync(context, StatusCodes.Status503ServiceUnavailable, places.Refusal);
         return (request.Method, endpoint) switch
         {
             ("POST", Wire.Acceptors) => IfOfOneClusterOrGuestAsync(context, AnswerAcceptorsAsync),
@@ -92,6 +96,18 @@ internal sealed class NodeEndpoints(MembershipHost node)
             _ => RefuseAsync(context, StatusCodes.Status404NotFound, "Not found."),
         };
     }
+
+    /// <summary>The requests of nodes need none.</summary>
+    private bool HasPlace(HttpContext context, string? endpoint)
+    {
+        var isOperator = endpoint?.StartsWith(Wire.Operator, StringComparison.Ordinal) == true;
+        return !(isOperator || endpoint is Wire.Greet or Wire.FindGateways || GuestOf(context) is not null)
+            || places.TryTake(isOperator, context.Features.GetRequiredFeature<IConnectionLifetimeFeature>().ConnectionClosed);
+    }
+
+    /// <summary>The fingerprint in a guest's greeting has an '@'; the fingerprint of a cluster's identity has none.</summary>
+    private static string? GuestOf(HttpContext context) =>
+        context.Request.Headers[Wire.IdentityHeader] is [{ } guest] && guest.Contains('@') ? guest : null;
 
     /// <summary>Why a certificate does not open an endpoint; null if it does. Endpoints that are not listed are for nodes only.</summary>
     private static string? ProblemOf(CertifiedName? caller, string? endpoint) =>
@@ -117,13 +133,8 @@ internal sealed class NodeEndpoints(MembershipHost node)
                 "The caller's cluster id, nodes or acceptors differ from this node's."
             );
 
-    /// <summary>The fingerprint in a guest's greeting has an '@'; the fingerprint of a cluster's identity has none.</summary>
     private async Task IfOfOneClusterOrGuestAsync(HttpContext context, RequestDelegate handler) =>
-        await (
-            context.Request.Headers[Wire.IdentityHeader] is [{ } guest] && guest.Contains('@') && await _guests.KnowsAsync(guest)
-                ? handler(context)
-                : IfOfOneClusterAsync(context, handler)
-        );
+        await (GuestOf(context) is { } guest && await _guests.KnowsAsync(guest) ? handler(context) : IfOfOneClusterAsync(context, handler));
 
     private Task IfClusterIsMeantAsync(HttpContext context, RequestDelegate handler) =>
         context.Request.Query["cluster"] == node.Identity.ClusterId
@@ -264,7 +275,7 @@ internal sealed class NodeEndpoints(MembershipHost node)
         return context.Response.Body.WriteAsync(bytes).AsTask();
     }
 
-    /// <summary>For a caller that means another node. Its DNS answer may be stale, and only a new connection looks the name up.</summary>
+    /// <summary>For a caller without a place, or that means another node: only a new connection looks its stale host name up.</summary>
     private static Task RefuseAndCloseAsync(HttpContext context, int status, string reason)
     {
         context.Connection.RequestClose();

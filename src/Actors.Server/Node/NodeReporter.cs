@@ -30,6 +30,9 @@ internal sealed class NodeReporter(
     /// <summary>Tells of this node's probes.</summary>
     public Func<ProbeReport?> FindProbes { get; set; } = () => null;
 
+    /// <summary>Tells of the acceptors of the application's registers; null while they do not run.</summary>
+    public Func<NodeView?> FindAcceptors { get; set; } = () => null;
+
     /// <summary>The membership's store keeps voting beside a damaged, stale or full store of registers. A change of nodes must not count on
     /// such a node, because no heir can read its data.</summary>
     private string? NotVotingReason => paxos.NotVotingReason ?? cluster.Reconfiguration.Stores.Find(StoreIds.Registers)?.StoreProblem;
@@ -71,7 +74,7 @@ internal sealed class NodeReporter(
     /// <summary>The status of all nodes, in the order of their names. Takes at most the message timeout.</summary>
     public async Task<IReadOnlyList<MembershipNodeStatus>> StatusAsync(CancellationToken cancellationToken)
     {
-        var answers = await DescribeAllAsync(cancellationToken);
+        NodeDescription[] answers = [Describe(null, null), .. await cluster.Peers.SurveyAsync(cancellationToken)];
         // A removed node is shown as long as it runs.
         var nodes = cluster.Nodes.Union(answers.Select(answer => answer.Node)).Order(StringComparer.Ordinal);
         var statuses = nodes.Select(node => StatusOf(node, answers.FirstOrDefault(answer => answer.Node == node))).ToList();
@@ -110,6 +113,7 @@ internal sealed class NodeReporter(
             Jobs = settings.Scheduler.List() is [_, ..] jobs ? jobs : null,
             Scrub = FindScrub(),
             Probes = FindProbes(),
+            Acceptors = FindAcceptors() is { } view ? new(view.Problem, view.Incarnation, view.StoreId, view.DiskAlmostFull) : null,
         };
     }
 

@@ -29,7 +29,11 @@ internal static class KeyHandlers
         );
         handlers.OnHttp(RegisterOperations.ReadLog, ReadLogAsync);
         handlers.OnHttp(RegisterOperations.FindLock, (asked, silo, http) =>
-            LockHandlers.FindAsync(http, Locks(silo).Of(asked.Service is { Length: > 0 } service ? service : "locks"), asked.Name)
+            LockHandlers.FindAsync(
+                http,
+                Locks(silo).Of(asked.Service is { Length: > 0 } service ? service : ShownLocks.Default),
+                asked.Name
+            )
         );
         handlers.On(RegisterOperations.FindLeader, async (singleton, silo) =>
             await Locks(silo).FindLeaderAsync(singleton.Name, silo.Ended) is { } leader ? new LeaderStatus(leader.Node, leader.Token) : null

@@ -1,11 +1,14 @@
+using System.Reflection;
 using Actors.Infrastructure;
 using Actors.Operations;
 using Actors.Protocol.Node.Identity;
+using Actors.Server.Census;
 using Actors.Server.Clustering.Hosting;
 using Actors.Server.Declarations;
 using Actors.Server.Diagnostics;
 using Actors.Server.Hosting;
 using Actors.Server.Http;
+using Actors.Server.Membership;
 using Actors.Server.Node;
 using Actors.Server.Problems;
 using Actors.Server.Transport;
@@ -49,6 +52,15 @@ internal sealed class NodeReports(MembershipHost node, ClusterProblems problems,
     /// <summary>The services of the silo; null before its registers run. Before, some of them would be made too early.</summary>
     private IServiceProvider? Silo => node.HasApplicationRegisters ? services : null;
 
+    /// <summary>An application that uses only registers and locks has no grain class either, but needs no guest.</summary>
+    private bool IsServer =>
+        Silo?.GetService<DeclaredSilos>()?.Own.IsServer() == true
+        && (
+            Assembly.GetEntryAssembly()?.GetName().Name == Gateways.Server
+            || services.GetService<SiloCensus>()?.Latest?.Roster is { } roster
+                && (roster.Kept.Count > 0 || roster.Silos().Any(silo => !node.Cluster.Knows(silo.Id.Name)))
+        );
+
     /// <summary>The nodes and acceptors of the application's registers.</summary>
     private ClusterLayout Layout
     {
@@ -74,7 +86,7 @@ internal sealed class NodeReports(MembershipHost node, ClusterProblems problems,
         return status with
         {
             GuestHosts = node.Paxos.Versions?.Known.HostsOf(status.Guests) ?? [],
-            IsFromServer = problems.IsMember && Silo?.GetService<DeclaredSilos>()?.Own.IsServer() == true,
+            IsFromServer = problems.IsMember && IsServer,
             FormatHeld = order.IsHeld,
             DespiteClients = order.DespiteClients,
             AwaitsApplicationUntil = order.IsHeld || order.DespiteApplication ? null : status.AwaitsApplicationUntil,
@@ -89,8 +101,19 @@ internal sealed class NodeReports(MembershipHost node, ClusterProblems problems,
     {
         var (asked, views) = (node.Reporter.StatusAsync(cancellationToken), ViewsAsync(cancellationToken));
         var guests = Silo?.GetService<IClusterFigures>()?.Guests ?? [];
-        return StatusView.Of(node.Identity.ClusterId, Layout, await views, await asked, guests);
+        var statuses = await asked;
+        return StatusView.Of(node.Identity.ClusterId, Layout, [.. (await views).Select(view => Confirm(view, statuses))], statuses, guests);
     }
+
+    /// <summary>A view travels by a grain call, and Orleans keeps a half-open connection for many minutes. Votes travel to the port of the
+    /// cluster transport, so an active silo that answers there is not down.</summary>
+    private NodeView Confirm(NodeView view, IEnumerable<MembershipNodeStatus> statuses) =>
+        !view.Answers
+        && problems.IsMember
+        && statuses.FirstOrDefault(status => status.Node == view.Node)?.Details is { Acceptors: { } told, Probes: { } silo }
+        && services.GetRequiredService<LiveNodes>().Find(view.Node)?.Generation == silo.Generation
+            ? new(view.Node, Answers: true, told.Problem, told.Incarnation, told.StoreId) { DiskAlmostFull = told.DiskAlmostFull }
+            : view;
 
     /// <summary>A status answers also without a quorum, and then has the last order that this node has read.</summary>
     private async Task<FormatOrder> ReadOrderAsync(int format, CancellationToken cancellationToken)

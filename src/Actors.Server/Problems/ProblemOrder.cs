@@ -21,6 +21,7 @@ internal static class ProblemOrder
         UnderReplicated,
         // A silo fails the application's calls, or is silent.
         ProviderReplaced,
+        DirectoryMixed,
         CallsRefused,
         SiloRefused,
         OrleansChanged,

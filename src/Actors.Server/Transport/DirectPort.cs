@@ -10,9 +10,9 @@ namespace Actors.Server.Transport;
 
 /// <summary>Takes direct connections at the port of the cluster transport. All other connections go on to HTTP/2.</summary>
 /// <param name="welcome">Takes a greeting, and returns what answers on that connection; throws to refuse it.</param>
-/// <param name="connectionsMax">The most direct connections at a time. Callers beyond it use grain calls.</param>
+/// <param name="places">Limits the connections of guests and clients. Callers without a place use grain calls.</param>
 /// <param name="time">The clock.</param>
-internal sealed class DirectPort(DirectPort.Welcome welcome, int connectionsMax, TimeProvider time)
+internal sealed class DirectPort(DirectPort.Welcome welcome, CallerPlaces places, TimeProvider time)
 {
     /// <summary>How many batches of a connection are processed at the same time. The next ones wait to be read.</summary>
     private const int BatchesMax = 64;
@@ -23,9 +23,8 @@ internal sealed class DirectPort(DirectPort.Welcome welcome, int connectionsMax,
     private static readonly ArrayPool<byte> Bodies = ArrayPool<byte>.Shared;
 
     private readonly BodyBudget _incomplete = new(Wire.BodiesBytesMax);
-    private int _open;
 
-    /// <inheritdoc cref="DirectPort(Welcome, int, TimeProvider)" path="/param[@name='welcome']"/>
+    /// <inheritdoc cref="DirectPort(Welcome, CallerPlaces, TimeProvider)" path="/param[@name='welcome']"/>
     /// <param name="greeting">What the other side says first.</param>
     /// <param name="caller">Whom its certificate names; null without TLS.</param>
     /// <param name="origin">Where it connects from.</param>
@@ -35,21 +34,9 @@ internal sealed class DirectPort(DirectPort.Welcome welcome, int connectionsMax,
     public ConnectionDelegate Beside(ConnectionDelegate next) =>
         async connection =>
         {
-            if (!await IsDirectAsync(connection.Transport.Input).ConfigureAwait(false))
-            {
-                await next(connection).ConfigureAwait(false);
-                return;
-            }
             // Kestrel closes the connection, whatever is thrown.
-            try
-            {
-                if (Interlocked.Increment(ref _open) <= connectionsMax)
-                    await ServeAsync(connection).ConfigureAwait(false);
-            }
-            finally
-            {
-                Interlocked.Decrement(ref _open);
-            }
+            var isDirect = await IsDirectAsync(connection.Transport.Input).ConfigureAwait(false);
+            await (isDirect ? ServeAsync(connection) : next(connection)).ConfigureAwait(false);
         };
 
     /// <summary>Looks at the first bytes. Those of a direct connection are taken, and all others stay for HTTP/2.</summary>
@@ -86,14 +73,21 @@ internal sealed class DirectPort(DirectPort.Welcome welcome, int connectionsMax,
         var socket = connection.Features.Get<IConnectionSocketFeature>()?.Socket;
         socket?.KeepAlive();
         using var bypass = socket?.Bypass();
-        while (await input.ReadAsync().ConfigureAwait(false) is { IsCompleted: false, IsCanceled: false, Buffer: var buffer })
+        using var greeted = new CancellationTokenSource(FirstBytesMax, time);
+        while (
+            await input.ReadAsync(service is null ? greeted.Token : default).ConfigureAwait(false)
+                is { IsCompleted: false, IsCanceled: false, Buffer: var buffer }
+        )
         {
             while (Frame.TryRead(ref buffer, service is null ? Greeting.BytesMax : Frame.BodyBytesMax, out var frame, Bodies))
             {
                 if (service is null)
                 {
                     var origin = Origin.Of(connection.Features, (connection.RemoteEndPoint as IPEndPoint)?.Address);
-                    service = welcome(Greeting.Decode(frame.Body.Span), connection.Features.Get<CertifiedName>(), origin);
+                    var greeting = Greeting.Decode(frame.Body.Span);
+                    service = welcome(greeting, connection.Features.Get<CertifiedName>(), origin);
+                    if (greeting.From.Length == 0 && !places.TryTakeDirect(connection.Abort, connection.ConnectionClosed))
+                        return;
                     await output.WriteAsync(Greeting.Mark.ToArray()).ConfigureAwait(false);
                     continue;
                 }

@@ -121,6 +121,9 @@ internal sealed record NodeDescription(
 /// <param name="ClaimsTurn">Whether the node scrubs, or is about to.</param>
 internal sealed record ScrubReport(DateTimeOffset? VerifiedAt = null, bool ClaimsTurn = false);
 
+/// <summary>The <see cref="NodeView"/> of a node, for the cluster transport.</summary>
+internal sealed record AcceptorsReport(string? Problem, long? Incarnation, Guid? StoreId, string? DiskAlmostFull);
+
 /// <summary>What operators see of a node that runs.</summary>
 /// <param name="Version">The version of this library.</param>
 /// <param name="VotesSince">Since when it votes; null if it does not.</param>
@@ -160,6 +163,10 @@ internal sealed record NodeDetails(
     /// <summary>Null until the node's host has started, and from 0.7 and earlier releases.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ProbeReport? Probes { get; init; }
+
+    /// <summary>Null until the node's registers run, and from 0.9 and earlier releases.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public AcceptorsReport? Acceptors { get; init; }
 
     /// <summary>The version of this process.</summary>
     public static string? ThisVersion { get; } =

@@ -40,6 +40,9 @@ internal sealed class PeerClient(
     private readonly ConcurrentDictionary<string, string> _silences = new();
     private volatile IReadOnlyDictionary<string, NodeAddress> _addresses = configured;
 
+    /// <summary>Chooses the connections for a request.</summary>
+    private delegate Task<NodeDescription> Ask(Func<NodeClient, Task<NodeDescription>> get, CancellationToken token);
+
     /// <summary>Of the identity of this node, which it may have to find out first.</summary>
     public string Fingerprint { get; set; } = identity.Fingerprint;
 
@@ -91,13 +94,13 @@ internal sealed class PeerClient(
     /// <summary>What the other nodes say of themselves, those that answer in time, whatever cluster they are of.</summary>
     /// <param name="start">The start of this node that they are asked about; null if they are not.</param>
     /// <param name="cancellationToken">Ends the wait of the caller.</param>
-    public async Task<IReadOnlyList<NodeDescription>> DescribeAsync(StartRecord? start, CancellationToken cancellationToken)
-    {
-        var answers = await Task.WhenAll(
-            _addresses.Where(other => other.Key != _self).Select(other => DescribeAsync(other.Key, other.Value, start, cancellationToken))
-        );
-        return [.. answers.OfType<NodeDescription>()];
-    }
+    public Task<IReadOnlyList<NodeDescription>> DescribeAsync(StartRecord? start, CancellationToken cancellationToken) =>
+        DescribeOthersAsync(start, AskAsync, cancellationToken);
+
+    /// <summary>The same for a status, in the same time. A node that is late is also asked over a new connection, because the open one may
+    /// be half-open.</summary>
+    public Task<IReadOnlyList<NodeDescription>> SurveyAsync(CancellationToken cancellationToken) =>
+        DescribeOthersAsync(start: null, AskTwiceAsync, cancellationToken);
 
     /// <summary>Why a node said nothing of itself when it was last asked, as in "n2 does not answer (Connection refused)".</summary>
     /// <param name="node">The name under which the node was asked.</param>
@@ -109,7 +112,7 @@ internal sealed class PeerClient(
     public async Task<NodeDescription?> DescribeAsync(string node, NodeAddress address, CancellationToken cancellationToken)
     {
         await _resolver.PrepareAsync(address, cancellationToken);
-        return await DescribeAsync(node, address, null, cancellationToken);
+        return await DescribeAsync(node, address, null, AskAsync, cancellationToken);
     }
 
     /// <summary>Tells all other nodes of a configuration. Never throws but when it is cancelled: each of them finds out by
@@ -128,10 +131,40 @@ internal sealed class PeerClient(
 
     public void Dispose() => _client.Dispose();
 
+    private Task<NodeDescription> AskAsync(Func<NodeClient, Task<NodeDescription>> get, CancellationToken token) => get(_client);
+
+    private async Task<NodeDescription> AskTwiceAsync(Func<NodeClient, Task<NodeDescription>> get, CancellationToken token)
+    {
+        var first = get(_client);
+        await ((Task)first).WaitAsync(messageTimeout / 4, time, token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        // A half-open connection is silent, or breaks at its first use.
+        if (first.IsCompleted && first.Exception?.InnerException is not HttpRequestException { InnerException: IOException })
+            return await first;
+        using var fresh = new NodeClient(connectTimeout, certificates, byName: true, _resolver);
+        var second = get(fresh);
+        first.Ignore();
+        second.Ignore();
+        await foreach (var answer in Task.WhenEach(first, second))
+            if (answer.IsCompletedSuccessfully)
+                return await answer;
+        return await first;
+    }
+
+    private async Task<IReadOnlyList<NodeDescription>> DescribeOthersAsync(StartRecord? start, Ask ask, CancellationToken cancellationToken)
+    {
+        var answers = await Task.WhenAll(
+            from other in _addresses
+            where other.Key != _self
+            select DescribeAsync(other.Key, other.Value, start, ask, cancellationToken)
+        );
+        return [.. answers.OfType<NodeDescription>()];
+    }
+
     private async Task<NodeDescription?> DescribeAsync(
         string node,
         NodeAddress address,
         StartRecord? start,
+        Ask ask,
         CancellationToken cancellationToken
     )
     {
@@ -141,7 +174,7 @@ internal sealed class PeerClient(
             : Wire.Describe;
         var (_, answer, failure) = await NodeCalls.AskAsync(
             node,
-            token => _client.GetAsync(address, node, path, WireJson.Default.NodeDescription, token),
+            token => ask(client => client.GetAsync(address, node, path, WireJson.Default.NodeDescription, token), token),
             messageTimeout,
             time,
             cancellationToken

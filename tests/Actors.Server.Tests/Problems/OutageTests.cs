@@ -31,6 +31,20 @@ public sealed class OutageTests
     }
 
     [Theory]
+    [InlineData("vvv", "Storage works, with redundancy, but no guest runs the application.")]
+    [InlineData("vvs", "No guest runs the application, and storage works without redundancy: n3 does not vote.")]
+    [InlineData("v", "No guest runs the application, and storage works without redundancy: the cluster has one node.")]
+    public void Servers_without_a_guest_never_say_that_the_application_works(string nodes, string headline)
+    {
+        var status = StatusOf(nodes) with { IsFromServer = true };
+        var overloaded = ProblemReport.ProblemOf(new(ProblemNames.Overloaded, "n1", "Why.", "Do it."), DateTimeOffset.UnixEpoch);
+
+        Assert.Equal(headline, status.Headline);
+        Assert.Matches("[Nn]o guest runs.*n1 is overloaded", (status with { Problems = [overloaded] }).Headline);
+        Assert.DoesNotContain("guest", (status with { Guests = ["shop"] }).Headline, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("vvs", "n3", "^Start n3.* Only if its disk is lost.*: actors replace n3$")]
     [InlineData("vve", "n3", "^If you still have the disk.*: actors replace n3$")]
     [InlineData("vvo", "n3", "^Start n3 with the store that it last used.*aside.*: actors replace n3$")]

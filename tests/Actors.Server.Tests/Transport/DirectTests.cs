@@ -41,7 +41,7 @@ public sealed class DirectTests : IAsyncLifetime
                     greeting.Node == "n1"
                         ? new DirectService(AnswerAsync, _ => throw new InvalidDataException())
                         : throw new InvalidDataException(greeting.Node),
-                ConnectionsMax,
+                new CallerPlaces(ConnectionsMax, 0, NullLogger.Instance, TimeProvider.System),
                 TimeProvider.System
             )
         );
@@ -103,14 +103,15 @@ public sealed class DirectTests : IAsyncLifetime
     {
         var connections = new List<DirectConnection>();
         for (var i = 0; i < ConnectionsMax; i++)
-            connections.Add(await OpenAsync());
-        await Assert.ThrowsAnyAsync<IOException>(() => OpenAsync());
+            connections.Add(await OpenAsClientAsync());
+        await Assert.ThrowsAnyAsync<IOException>(() => OpenAsClientAsync());
+        using var ofNode = await OpenAsync();
         connections[0].Dispose();
         await Eventually.IsAsync("there is room again", async () =>
         {
             try
             {
-                connections.Add(await OpenAsync());
+                connections.Add(await OpenAsClientAsync());
                 return true;
             }
             catch (IOException)
@@ -119,6 +120,9 @@ public sealed class DirectTests : IAsyncLifetime
             }
         });
         connections.ForEach(connection => connection.Dispose());
+
+        Task<DirectConnection> OpenAsClientAsync() =>
+            DirectConnection.OpenAsync(_address, Greeted with { From = "" }, null, TimeProvider.System, Token);
     }
 
     [Fact]

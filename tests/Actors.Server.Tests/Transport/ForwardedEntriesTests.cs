@@ -52,7 +52,7 @@ public sealed class ForwardedEntriesTests : IAsyncLifetime
             new ConnectionLimit("n1", 100, "", NullLogger.Instance, TimeProvider.System),
             direct: new DirectPort(
                 (_, _, _) => new DirectService(_ => throw new InvalidDataException(), _append),
-                connectionsMax: 4,
+                new CallerPlaces(4, 0, NullLogger.Instance, TimeProvider.System),
                 TimeProvider.System
             )
         );

@@ -71,7 +71,7 @@ public sealed class NodeServerTests : IDisposable
             .Build();
         await client.StartAsync();
         var grains = client.Services.GetRequiredService<IGrainFactory>();
-        Assert.Throws<ArgumentException>(() => grains.GetGrain<ITally>(1));
+        Assert.Throws<Orleans.Runtime.Messaging.ConnectionFailedException>(() => grains.GetGrain<ITally>(1));
         Assert.Equal(2, client.Services.GetRequiredService<IOptions<TypeManagementOptions>>().Value.TypeMapRefreshInterval.TotalSeconds);
 
         using var guest = await JoinAsync(node);

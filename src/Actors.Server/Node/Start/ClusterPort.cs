@@ -24,12 +24,15 @@ internal static class ClusterPort
             settings.Loggers.CreateLogger<ConnectionLimit>(),
             settings.Time
         );
+        // Each other node has two lasting connections, and opens more for probes and renewed certificates.
+        var kept = Math.Min(connectionsMax / 2, Math.Max(connectionsMax / 10, 8 * Math.Max(3, node.Addresses.Count)));
+        var places = new CallerPlaces(connectionsMax - kept, kept / 4, settings.Loggers.CreateLogger<CallerPlaces>(), settings.Time);
         var direct = new DirectPort(
             (greeting, caller, origin) => (acceptors() ?? throw settings.NotRunning()).Welcome(greeting, caller, origin),
-            connectionsMax / 2,
+            places,
             settings.Time
         );
         var endpoint = new IPEndPoint(address, node.Addresses[node.Name].Port);
-        return new NodeServer(endpoint, new NodeEndpoints(node).HandleAsync, limit, settings.Certificates, direct);
+        return new NodeServer(endpoint, new NodeEndpoints(node, places).HandleAsync, limit, settings.Certificates, direct);
     }
 }

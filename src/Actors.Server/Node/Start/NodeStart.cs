@@ -32,6 +32,7 @@ internal sealed class NodeStart(MembershipHost node, IServiceProvider silo, Func
 
             // 3. Transport. Listen for the other nodes. Direct connections are refused until step 8.
             await node.Address.CheckLoopbackAsync(isFirstStart: node.Store.StoreGeneration is null, token);
+            node.Reporter.FindAcceptors = () => acceptors()?.DescribeIfRunning();
             _server = ClusterPort.Create(node, address, acceptors);
             await _server.StartAsync(token);
 
