@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Text.Json;
 using Actors.Log;
 using Actors.Log.Machines;
 using Microsoft.Extensions.Logging;
@@ -77,7 +78,7 @@ public sealed class UserList(
     /// <summary>The list now, and again after each change, until it is cancelled.</summary>
     public async IAsyncEnumerable<IReadOnlyList<string>> FollowAsync([EnumeratorCancellation] CancellationToken cancellationToken = default)
     {
-        await using var changes = registers.Log<UserListCommand>(name);
+        await using var changes = registers.Log<JsonElement>(name);
         var end = await changes.LengthAsync(cancellationToken).ConfigureAwait(false);
         yield return await ReadAsync(cancellationToken).ConfigureAwait(false);
         await foreach (var _ in changes.TailAsync(end, cancellationToken).ConfigureAwait(false))

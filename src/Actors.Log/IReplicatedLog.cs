@@ -43,6 +43,7 @@ public interface IReplicatedLog<T> : IAsyncDisposable
     /// <summary>Reads the slots from one up to another, or up to the present end of the log if that comes first. Slots without
     /// entries are left out.</summary>
     /// <exception cref="LogTrimmedException">The slots were trimmed.</exception>
+    /// <exception cref="System.Text.Json.JsonException">An entry is no <typeparamref name="T"/>. The message names its slot.</exception>
     IAsyncEnumerable<LogSlot<T>> ReadAsync(long from, long to = long.MaxValue, CancellationToken cancellationToken = default);
 
     /// <summary>

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Text.Json;
 using Actors.Infrastructure;
 using Actors.Protocol.Log;
 using Actors.Values;
@@ -126,13 +127,24 @@ internal sealed class ReplicatedLog<T>(IRegisters registers, string name, LogOpt
             exception is RegisterException or TimeoutException or OrleansException && !_driver.IsDisposed
         );
 
-    /// <summary>The entries of a slot that can be read; null if there are none.</summary>
+    /// <summary>The entries of a slot; null if there are none. Bytes that are no JSON, such as a machine's marks, are no entries.</summary>
     private LogSlot<T>? Read(AppliedSlot applied)
     {
         var entries = new List<T>();
         foreach (var entry in applied.Fresh)
-            if (TolerantJson.TryRead<T>(entry.Payload.Span, json.Widest.Options, out var value))
-                entries.Add(value!);
+            try
+            {
+                entries.Add(json.Read(entry.Payload.Span));
+            }
+            catch (Exception exception) when (TolerantJson.IsUnreadable(exception))
+            {
+                if (TolerantJson.TryRead<JsonElement>(entry.Payload.Span, ReflectedJson.Default, out _))
+                    throw new JsonException(
+                        $"Log '{name}': an entry in slot {applied.Slot} is no {typeof(T)}. Deploy a class that reads it, or read the "
+                            + $"log as {nameof(JsonElement)}. {exception.Message}",
+                        exception
+                    );
+            }
         return entries.Count > 0 ? new LogSlot<T>(applied.Slot, entries) : null;
     }
 }

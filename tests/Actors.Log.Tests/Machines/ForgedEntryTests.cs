@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Actors.Log.KeyValues;
 using Actors.Log.Locks;
 using Actors.Log.Locks.Leases;
@@ -31,7 +32,31 @@ public sealed class ForgedEntryTests
         ];
 
     [Theory(Timeout = Hang.AfterMs)]
-    [MemberData(nameof(Odd))]
+    [InlineData("17")]
+    [InlineData("\"text\"")]
+    [InlineData("{\"Name\":[]}")]
+    [InlineData("{\"Name\":\"a\",\"Count\":99999999999999}")]
+    public async Task An_entry_that_does_not_fit_the_class_of_a_reader_is_not_skipped(string payload)
+    {
+        await using var writer = _registers.Log<JsonElement>("events");
+        await writer.AppendAsync(JsonElement.Parse(payload), Token);
+        await using var log = _registers.Log<Event>("events");
+        await log.AppendAsync(new Event("b", 2), Token);
+        foreach (var slots in new[] { log.ReadAsync(0, cancellationToken: Token), log.TailAsync(0, Token) })
+        {
+            var failure = await Assert.ThrowsAsync<JsonException>(() => NamesAsync(slots, 1));
+            Assert.Contains("an entry in slot 0 is no", failure.Message, StringComparison.Ordinal);
+        }
+        Assert.Equal(["b"], await NamesAsync(log.ReadAsync(1, cancellationToken: Token), 1));
+    }
+
+    [Theory(Timeout = Hang.AfterMs)]
+    [InlineData("")]
+    [InlineData("null")]
+    [InlineData("{}")]
+    [InlineData("[")]
+    [InlineData("{\"Name\":null}")]
+    [InlineData("\u0001")]
     public async Task An_entry_that_is_none_is_left_out_by_all_who_read_the_log(string payload)
     {
         await using var log = _registers.Log<Event>("events");
