@@ -31,9 +31,9 @@ internal sealed class LogLife(LogSlots slots, StepLimit limit, TimeProvider time
     /// <param name="slot">The slot.</param>
     /// <param name="won">The key under which the writer has last won a slot, which makes it the owner of the next one.</param>
     /// <param name="followsVersion">See <see cref="SystemKey.FollowsVersion"/>. Readers that cannot ask for the last slot need old
-    /// slots.</param>
+    /// slots. Acceptors let a trim ride only on a grain's state, so the writer of any other log must send its own.</param>
     public SystemKey KeyAt(long slot, SystemKey? won = null, bool followsVersion = false) =>
-        new(slots.SlotAt(slot), won) { FollowsVersion = followsVersion && slots.ReadsLast };
+        new(slots.SlotAt(slot), won) { FollowsVersion = followsVersion && slots.ReadsLast && PurgeList.IsOfState(Name) };
 
     /// <summary>Proposes until the slot is decided, or the nodes refuse this life: see <see cref="Outcome.IsRefused"/>.</summary>
     /// <exception cref="RegisterException">The outcome is unknown.</exception>

@@ -154,6 +154,21 @@ public sealed class ActivationCostTests
         await ActivateAsync("n3", 3);
     }
 
+    /// <summary>Acceptors let a trim ride only on the state of a grain.</summary>
+    [Theory, InlineData("system/purged/0badcafe"), InlineData("system/roster/of-1"), InlineData("system/feeds/mirror")]
+    public async Task A_log_of_the_system_keeps_two_versions_if_each_has_another_writer(string name)
+    {
+        var logs = new CartStorage(_nodes.Start("n1"), new FakeTimeProvider()).Logs;
+        for (var version = 0; version < 10; version++)
+            await _nodes.RunAsync(async () =>
+            {
+                var log = logs.StateOf(name);
+                var read = await log.FindAsync(0);
+                await log.WriteAsync(log.PositionAt(read, read.ETag), new byte[8192]);
+            });
+        Assert.Equal(2 * 3, _nodes.Slots.Sum());
+    }
+
     private static string StateOf(int version) => $"{version}".PadRight(StateBytes);
 
     /// <summary>One activation reads, writes and ends.</summary>

@@ -25,6 +25,7 @@ internal delegate Task<string?> Collector(IReadOnlyList<ClearedLog> logs, bool i
 internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? collector, Pass pass, TimeSpan grace, Action<long>? onLogs)
 {
     private const string States = KeySpace.Log + GrainLogNames.States,
+        OfSystem = KeySpace.Log + "system/",
         FloorsOfStates = KeySpace.LogFloor + GrainLogNames.States;
 
     private const int ClearedMax = 4096,
@@ -66,6 +67,7 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
         // A node that has just returned is still suspected, and no page would wait for it.
         await Task.WhenAll(host.Nodes.Select(host.Node.VotesAsync)).WaitAsync(pass.Token);
         await TrimClearedAsync();
+        await TrimSystemAsync();
         await LevelFloorsAsync();
         await TrimOverwrittenAsync();
         return new(_logs, _trimmed, pass.Failed, [.. _missed], _liveBytes, _namesStayBecause);
@@ -227,6 +229,18 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
             await TrimAsync(() => latest.Life.TrimAsync(Math.Min(below, needed), pass.Token));
     }
 
+    /// <summary>The roster, the records of feeds and the filters of purges are kept like states, and may never be written again. The slot
+    /// before the last version stays for a writer that may still ask, so the pass need not wait.</summary>
+    private async Task TrimSystemAsync()
+    {
+        var (liveBytes, piled) = (_liveBytes, new List<HeldLog>());
+        await foreach (var log in ReadStatesAsync(after: null, OfSystem))
+            if (log.First < log.Needed - 1)
+                piled.Add(log);
+        _liveBytes = liveBytes;
+        await pass.ForEachAsync(piled, log => TrimStateAsync(log.Name, log.Needed - 1));
+    }
+
     /// <summary>Only the owner of any other log knows what it needs. So each node gets the highest floor that a node has.</summary>
     private async Task LevelFloorsAsync()
     {
@@ -267,12 +281,12 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
             Interlocked.Increment(ref _trimmed);
     }
 
-    private async IAsyncEnumerable<HeldLog> ReadStatesAsync(RegisterKey? after)
+    private async IAsyncEnumerable<HeldLog> ReadStatesAsync(RegisterKey? after, string prefix = States)
     {
         HeldLog? log = null;
         do
         {
-            var (layout, answers) = await ReadAsync(RangeKind.Outlines, States, after);
+            var (layout, answers) = await ReadAsync(RangeKind.Outlines, prefix, after);
             // A node that lags by a purge has missed trims, too.
             var page = RangeMerge.MergeAllLives(layout, RangeKind.Rows, answers);
             foreach (var (key, row) in page.Registers)

@@ -166,6 +166,18 @@ public sealed class TrimPassTests(SweptCluster cluster)
         Assert.Equal(((ClearedLog?)null, 2L), (log.Cleared, log.Needed));
     }
 
+    /// <summary>0.9 has left such versions, and the log may never be written again.</summary>
+    [Theory(Timeout = Hang.AfterMs), InlineData("system/purged/0badcafe"), InlineData("system/roster/of-old"), InlineData("system/feeds/old")]
+    public async Task A_pass_trims_the_versions_that_have_piled_up_in_a_log_of_the_system(string log)
+    {
+        for (var slot = 0; slot < 5; slot++)
+            await Slots(log).DecideAsync(slot, new Proposal(ProposalId.New(), StateRecord.Whole("{}"u8.ToArray())!), End);
+
+        await SweepAsync();
+
+        await Eventually.IsAsync("two versions are left", () => Task.FromResult(cluster.SlotsOf(log) is [3, 4]));
+    }
+
     private static Proposal Value(string text) => new(ProposalId.New(), new RegisterValue(Encoding.UTF8.GetBytes(text), "text/plain"));
 
     /// <summary>Nodes with <c>AddWriteOnce</c> alone stay in it, and sweep all the same.</summary>
