@@ -48,7 +48,12 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
         _serializer = services.GetRequiredService<Serializer>();
         _mapper = new HashRingBasedStreamQueueMapper(new HashRingStreamQueueMapperOptions { TotalQueueCount = _options.Queues }, name);
         _subscriptions = new SubscriptionWatch(name, services.GetRequiredService<ILocalSiloDetails>().SiloAddress, SubscriptionsOf);
-        _failures = new(() => new FailureLog(Name, LogOf("failures"), () => Limits().FailuresMax, _serializer, _time, SendAgainAsync));
+        _failures = new(() =>
+            new FailureLog(Name, LogOf("failures"), () => Limits().FailuresMax, _serializer, _time, SendAgainAsync)
+            {
+                FindAddressee = new Addressees(name, services).FindAsync,
+            }
+        );
     }
 
     public string Name { get; }
@@ -109,13 +114,20 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
             )
         );
 
-    public Task<object?> ExecuteCommand(int command, object? arg)
+    public async Task<object?> ExecuteCommand(int command, object? arg)
     {
-        if (command != WakeCommand || arg is not StreamId[] streams)
-            throw new NotSupportedException($"Stream provider '{Name}' has no command {command}.");
-        foreach (var stream in streams)
-            SubscriptionsOf(stream)?.Wake(stream);
-        return Task.FromResult<object?>(null);
+        switch (command, arg)
+        {
+            case (WakeCommand, StreamId[] streams):
+                foreach (var stream in streams)
+                    SubscriptionsOf(stream)?.Wake(stream);
+                return null;
+            case (ListCalls.CheckCommand, StreamId stream):
+                await (AgentOf(stream)?.Lookups.CheckAsync(new(Name, stream)) ?? Task.CompletedTask).ConfigureAwait(false);
+                return null;
+            default:
+                throw new NotSupportedException($"Stream provider '{Name}' has no command {command}.");
+        }
     }
 
     /// <summary>The events get their tokens from the log: that of the producer does not count.</summary>
@@ -152,14 +164,15 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
 
     public LogSlots SlotsOf(string name) => new(Registers, $"{Prefix}/{name}");
 
-    private async Task AppendAsync(StreamId stream, ReadOnlyMemory<byte> entry) =>
-        await (await FindRoomAsync(stream).ConfigureAwait(false)).AppendAsync(entry).ConfigureAwait(false);
-
-    private async Task SendAgainAsync(StreamId stream, Guid id, ReadOnlyMemory<byte> entry)
+    /// <summary>Appends an entry of a stream to its queue, once for its id.</summary>
+    public async Task SendAgainAsync(StreamId stream, Guid id, ReadOnlyMemory<byte> entry)
     {
         var log = await FindLogAsync(stream).ConfigureAwait(false);
         await log.AppendAsync(new EntryId(id, await log.SinceAsync().ConfigureAwait(false)), entry).ConfigureAwait(false);
     }
+
+    private async Task AppendAsync(StreamId stream, ReadOnlyMemory<byte> entry) =>
+        await (await FindRoomAsync(stream).ConfigureAwait(false)).AppendAsync(entry).ConfigureAwait(false);
 
     private QueueSubscriptions? SubscriptionsOf(StreamId stream) =>
         _delivered.GetValueOrDefault(_mapper.GetQueueForStream(stream))?.Cache.Subscriptions;

@@ -18,7 +18,7 @@ internal sealed partial class StreamErasure(StreamAdapterFactory? factory, ILogg
 
     public Task ReleaseAsync(object stream) =>
         stream is QualifiedStreamId id && id.ProviderName == factory?.Name && factory.AgentOf(id.StreamId) is { } agent
-            ? agent.Departures.ReleaseAsync(id)
+            ? agent.Lookups.Departures.ReleaseAsync(id)
             : Task.CompletedTask;
 
     /// <summary>The agent of the first queue also trims the provider's dead letters.</summary>

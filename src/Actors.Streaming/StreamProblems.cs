@@ -61,7 +61,7 @@ internal sealed class StreamProblems(StreamAdapterFactory provider, IServiceProv
                 $"The class '{delay.Subscriber?.Type}' subscribes to the stream, but has no grain for its key.",
                 "Correct the key at the producer, or the class. The events are dead-lettered."
             ),
-            { State: HoldState.Registering or HoldState.Expected } => (
+            { State: HoldState.Registering or HoldState.Checking or HoldState.Expected } => (
                 $"The stream's subscriptions cannot be looked up{(delay.Exception is null ? "" : $": {delay.Exception}")}.",
                 "Bring the grain storage of the subscriptions back, usually PubSubStore. The log of this silo has the exception."
             ),

@@ -98,6 +98,9 @@ public static class WriteOnceStreamsExtensions
             claim.IsMet ? new LagGauge(services, name) : new IdleParticipant<ISiloLifecycle>()
         );
         builder.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, AgentCalls>());
+        builder.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, ListCalls>());
+        builder.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IIncomingGrainCallFilter, ListCalls>());
+        AcceptedEvents.Add(builder.Services);
         OrleansCheck.Add(builder.Services, Reliances.OfStreams);
         builder.Services.Declare(services => claim.IsMet ? [StreamFeature.Of(services, name)] : []);
         AddBalancer(builder.Services, name, claim);
@@ -112,6 +115,7 @@ public static class WriteOnceStreamsExtensions
     private static void Register(IClientBuilder builder, string name)
     {
         builder.StayConnected();
+        AcceptedEvents.Add(builder.Services);
         OrleansCheck.Add(builder.Services, Reliances.OfStreamClient);
         builder.Services.AddSingleton<ILifecycleParticipant<IClusterClientLifecycle>>(services =>
             services.GetRequiredKeyedService<Resubscriber>(name)

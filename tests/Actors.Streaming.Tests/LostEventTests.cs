@@ -139,10 +139,12 @@ public sealed class LostEventTests
     {
         await using var services = Provider(queues: 8);
         var factory = services.GetRequiredService<StreamAdapterFactory>();
-        await factory.Failures.AddAsync(Guid.NewGuid(), Batch(A));
-        var failure = Assert.Single(await factory.Failures.ListAsync(default));
-        await factory.Failures.SendAgainAsync(failure);
-        await factory.Failures.SendAgainAsync(failure);
+        await using var list = new QueueLog(_registers, "failures", new(TimeSpan.FromSeconds(10), IsDefault: true), TimeProvider.System);
+        var failures = new FailureLog("events", list, () => 100, QueueAgent.Serializer, TimeProvider.System, factory.SendAgainAsync);
+        await failures.AddAsync(Guid.NewGuid(), Batch(A));
+        var failure = Assert.Single(await failures.ListAsync(default));
+        await failures.SendAgainAsync(failure);
+        await failures.SendAgainAsync(failure);
         var log = await factory.FindLogAsync(A);
         var (slots, _) = await log.ReadAsync(0, default);
         Assert.Single(log.EventsIn(slots, QueueAgent.Serializer));

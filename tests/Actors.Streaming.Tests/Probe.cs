@@ -28,6 +28,9 @@ public sealed class Probe : IAsyncObserver<int>, IAsyncBatchObserver<int>
     /// <summary>All events and gaps, in order.</summary>
     public IReadOnlyList<int> Heard => [.. _heard.Select(heard => heard.Number)];
 
+    /// <summary>The events in order, once for each token.</summary>
+    public IEnumerable<int> Counted => _heard.DistinctBy(heard => heard.Token).Select(heard => heard.Number);
+
     public ConcurrentQueue<Exception> Errors { get; } = new();
 
     /// <summary>The probe of a grain. It outlives the activations.</summary>

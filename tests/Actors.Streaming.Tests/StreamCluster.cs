@@ -102,7 +102,7 @@ public sealed class StreamCluster : IAsyncLifetime
         silo.Services.AddSingleton<IGrainStorage, FailingStorage>();
     }
 
-    private sealed class ShortBackoff : IMessageDeliveryBackoffProvider
+    internal sealed class ShortBackoff : IMessageDeliveryBackoffProvider
     {
         public TimeSpan Next(int attempt) => TimeSpan.FromMilliseconds(20);
     }

@@ -72,6 +72,35 @@ public sealed class WaitingEventTests
         Assert.Equal([7, 100, 101, 102], left.SelectMany(failure => failure.GetEvents<int>()).Select(each => each.Event));
     }
 
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task Events_that_were_resent_to_another_subscription_are_not_dead_lettered()
+    {
+        await using var queue = Start();
+        await HoldAsync(queue, 1, new FormatException());
+        var events = EventBatch.Decode(Serializer, EventBatch.Encode(Serializer, A, [7], null), 0)!;
+        await queue.Log.AppendAsync(events.For(Guid.NewGuid()).Encode());
+        await queue.ReadAsync(1);
+        await RunAsync(queue, progress => progress.Delivered == EventPosition.Of(2), step: 20);
+        Assert.Equal(0, Assert.Single(await queue.Failures.ListAsync(default)).GetEvents<int>().Single().Event);
+    }
+
+    /// <summary>The subscriptions that the agent knows have them. The events of the other stream show that their time is over.</summary>
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task Events_that_wait_only_for_a_second_look_at_the_list_are_not_dead_lettered()
+    {
+        await using var queue = Start();
+        await SendAsync(queue, B, 0, 1);
+        await queue.ReadAsync(1);
+        queue.Cache.Subscriptions.OnDoubted(B);
+        await SendAsync(queue, B, 1, 2);
+        await queue.ReadAsync(1);
+        queue.Cache.Subscriptions.OnRegistering(A);
+        await SendAsync(queue, A, 0, 1);
+        await queue.ReadAsync(1);
+        await RunAsync(queue, progress => progress.Passed == EventPosition.Of(3) && Lag.Decode(progress.Replays).Count < 2, step: 20);
+        Assert.Equal(A, Assert.Single(await queue.Failures.ListAsync(default)).Stream);
+    }
+
     [Theory]
     [InlineData(100_000, 100_000, true, false)]
     [InlineData(100_000, 0, true, true)]

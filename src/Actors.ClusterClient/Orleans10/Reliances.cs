@@ -231,6 +231,31 @@ internal static class Reliances
             "Orleans.Streams.PubSubRendezvousGrain"
         ),
         new(
+            "ListCalls",
+            GuardsData: true,
+            LostSubscribers,
+            Streaming,
+            "Orleans.Streams.PubSubRendezvousGrain State RegisterProducer(QualifiedStreamId,GrainId RegisterConsumer(GuidId "
+                + "UnregisterConsumer(GuidId GetAllSubscriptions(QualifiedStreamId",
+            "Orleans.Streams.PubSubGrainState Producers",
+            "Orleans.Streams.PubSubPublisherState Producer"
+        ),
+        new(
+            "ListCalls",
+            GuardsData: true,
+            LostSubscribers,
+            Core,
+            "Orleans.ISiloControl SendControlCommandToProvider(String,Int32,Object,CancellationToken)",
+            "Orleans.Runtime.Constants SiloControlType=sys.svc.silo-control"
+        ),
+        new(
+            "Addressees",
+            GuardsData: false,
+            "dead letters cannot be resent",
+            Streaming,
+            "Orleans.Streams.GrainBasedPubSubRuntime .ctor(IGrainFactory)"
+        ),
+        new(
             "SubscriberPlacement",
             GuardsData: true,
             "a subscriber on a silo without the stream provider would lose its events",
@@ -292,6 +317,8 @@ internal static class Reliances
     ];
 
     private static string SilentReminders => "reminders could fall silent";
+
+    private static string LostSubscribers => "a subscription that was stored by a failed call could get no events";
 
     private static string LostSubscriptions => "a client could lose its subscriptions when silos restart";
 }

@@ -34,7 +34,10 @@ internal sealed class ClusterFailures(FeatureSilos silos) : IClusterFailures
     public async Task<bool> EndAsync(string provider, long id, bool sendsAgain, CancellationToken cancellationToken)
     {
         var running = await silos.RunningAsync(FeatureKinds.Streams, serviceId: null, cancellationToken);
-        var silo = await silos.ChooseAsync(running[await RequireAsync(provider, running, cancellationToken)], cancellationToken)
+        var having = running[await RequireAsync(provider, running, cancellationToken)];
+        // A silo of 0.9 resends events to all subscriptions.
+        var same = having.Where(each => each.Declaration!.Release == silos.Own.Release).ToList();
+        var silo = await silos.ChooseAsync(same.Count > 0 ? same : having, cancellationToken)
             ?? throw ProblemException.NotFound(NoSilo([provider]));
         return await silo.AskAsync(() => silos.At(silo).EndFailureAsync(provider, id, sendsAgain), cancellationToken);
     }

@@ -57,8 +57,17 @@ internal static class ControlHandlers
         await http.WriteJsonAsync(failures);
     }
 
-    private static async Task<Refusal?> EndAsync(StreamOperations.Failure failure, bool sendsAgain, SiloCall silo) =>
-        await silo.Get<IClusterFailures>().EndAsync(failure.Provider, failure.Id, sendsAgain, silo.Ended)
-            ? null
-            : Refusal.NotFound($"Stream provider '{failure.Provider}' has no failure {failure.Id} any more.");
+    private static async Task<Refusal?> EndAsync(StreamOperations.Failure failure, bool sendsAgain, SiloCall silo)
+    {
+        try
+        {
+            return await silo.Get<IClusterFailures>().EndAsync(failure.Provider, failure.Id, sendsAgain, silo.Ended)
+                ? null
+                : Refusal.NotFound($"Stream provider '{failure.Provider}' has no failure {failure.Id} any more.");
+        }
+        catch (InvalidOperationException refusal) when (sendsAgain && refusal.GetType() == typeof(InvalidOperationException))
+        {
+            return new(refusal.Message);
+        }
+    }
 }

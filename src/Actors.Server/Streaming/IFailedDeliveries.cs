@@ -10,8 +10,10 @@ internal interface IFailedDeliveries
     /// <summary>The failures that are neither sent again nor removed, the oldest first.</summary>
     Task<IReadOnlyList<StreamFailureStatus>> ListAsync(CancellationToken cancellationToken);
 
-    /// <summary>Sends the events of a failure once more to all subscriptions of their stream, and removes the failure.</summary>
+    /// <summary>Sends the events of a failure once more to the subscription that has failed, and removes the failure.</summary>
     /// <returns>False if there is no such failure.</returns>
+    /// <exception cref="InvalidOperationException">The failure stays, because its events would reach no subscription, or others
+    /// too.</exception>
     Task<bool> SendAgainAsync(long id, CancellationToken cancellationToken);
 
     /// <summary>Removes a failure.</summary>

@@ -69,6 +69,9 @@ internal sealed partial class OverdueEvents(
         // Time does not change the key of a stream.
         var isImpossible = place is Hold { State: HoldState.Impossible };
         var isStuck = (cache.Troubles.Of(place)?.Since ?? (place as Hold)?.Since) is { } since && time.GetElapsedTime(since) >= Bound;
+        // The subscriptions that the agent knows have got these events, and would get them again with a resend.
+        if (place is Hold { State: HoldState.Checking })
+            return 0;
         return isImpossible || isStuck ? Math.Min(cache.End, cache.Ages.EndOf(isImpossible ? deliveryMax : Bound)) : 0;
     }
 
@@ -104,7 +107,7 @@ internal sealed partial class OverdueEvents(
         {
             if (!TrySkip(each, from, events.Position, out var cause))
                 return;
-            if (cause is not null && !await TryRecordAsync(each, events, cause).ConfigureAwait(false))
+            if (cause is not null && events.IsFor(each.Subscription) && !await TryRecordAsync(each, events, cause).ConfigureAwait(false))
                 return;
             if (!TrySkip(each, events.Position, from = events.Position + 1, out _))
                 return;
@@ -136,6 +139,8 @@ internal sealed partial class OverdueEvents(
     {
         cache.Ended.ThrowIfCancellationRequested();
         each.IsOver = !await failures.HasRoomAsync(each.Stream, wasOffered: false).ConfigureAwait(false);
+        lock (cache.Lock)
+            events = events.StartingAt(cache.Troubles.Of(each.Place)?.Refused);
         if (!each.IsOver)
             await failures.AddAsync(each.Subscription, events, cause).ConfigureAwait(false);
         return !each.IsOver;

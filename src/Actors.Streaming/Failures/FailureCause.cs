@@ -4,6 +4,7 @@ using System.Text;
 using System.Text.Unicode;
 using Actors.Protocol.Log;
 using Actors.Protocol.Register;
+using Actors.Streaming.Queues;
 
 namespace Actors.Streaming.Failures;
 
@@ -54,7 +55,12 @@ internal sealed record FailureCause(GrainId? Subscriber, string? Exception)
     public static FailureCause? TakeFrom(ref ReadOnlyMemory<byte> events)
     {
         FailureCause? latest = null;
-        while (events.Span is [.., var low, var high, Last] && low + (high << 8) + EndBytes is var length && length <= events.Length)
+        while (
+            events.Span is [.., var low, var high, Last]
+            && !EventTrailer.Ends(events.Span)
+            && low + (high << 8) + EndBytes is var length
+            && length <= events.Length
+        )
         {
             latest ??= Read(events.Span[^length..^EndBytes]);
             events = events[..^length];

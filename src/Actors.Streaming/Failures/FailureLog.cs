@@ -52,6 +52,10 @@ internal sealed class FailureLog(
 
     private long _trimAt;
 
+    /// <summary>Finds the <see cref="EventBatch.Addressee"/> of resent events, or refuses to send them. By default, it is the subscription
+    /// that has failed.</summary>
+    public Func<StreamFailure, Task<Guid?>> FindAddressee { get; init; } = static failure => Task.FromResult<Guid?>(failure.Subscription);
+
     /// <summary>Whether events of a stream may be recorded.</summary>
     /// <param name="wasOffered">Whether the subscriber has had its time for these very events. Such failures come slowly.</param>
     /// <exception cref="RegisterException">There was no answer.</exception>
@@ -119,7 +123,8 @@ internal sealed class FailureLog(
 
     public async Task SendAgainAsync(StreamFailure failure)
     {
-        await send(failure.Stream, failure.SendId, failure.Events.Encode()).ConfigureAwait(false);
+        var events = failure.Events.For(await FindAddressee(failure).ConfigureAwait(false));
+        await send(failure.Stream, failure.SendId, events.Encode()).ConfigureAwait(false);
         await RemoveAsync(failure).ConfigureAwait(false);
     }
 

@@ -20,8 +20,10 @@ public interface IStreamFailures
     /// <summary>The failures that are neither sent again nor removed, the oldest first. None is forgotten.</summary>
     Task<IReadOnlyList<StreamFailure>> ListAsync(CancellationToken cancellationToken = default);
 
-    /// <summary>Sends the events of a failure once more, and removes it from the list. All subscriptions of the stream get them, as new
-    /// events with new tokens. Calls that follow each other soon, as after an unknown outcome, send them once.</summary>
+    /// <summary>Sends the events of a failure once more, and removes it from the list. Only the subscription that has failed gets them,
+    /// as new events with new tokens. Calls that follow each other soon, as after an unknown outcome, send them once.</summary>
+    /// <exception cref="InvalidOperationException">The failure stays on the list: its subscription has ended, or a silo of a release before
+    /// 0.10 would deliver its events to other subscriptions too.</exception>
     Task SendAgainAsync(StreamFailure failure);
 
     /// <summary>Removes a failure from the list.</summary>

@@ -8,8 +8,9 @@ namespace Actors.Streaming.Orleans10;
 internal sealed class AgentCalls(IServiceProvider services, SubscriberClasses classes, [OwnClock] TimeProvider time)
     : IOutgoingGrainCallFilter
 {
-    private const string Deliver = "DeliverBatch",
-        Ask = "GetSequenceToken",
+    public const string Deliver = "DeliverBatch";
+
+    private const string Ask = "GetSequenceToken",
         Tell = "ErrorInStream";
 
     private static readonly GrainType Rendezvous = GrainType.Create("pubsubrendezvous");

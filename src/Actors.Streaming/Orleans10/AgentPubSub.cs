@@ -27,6 +27,7 @@ internal sealed partial class AgentPubSub : IStreamPubSub
     private readonly ImplicitSubscribers? _implicit;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
+    private readonly TaskScheduler _turns = TaskScheduler.Current;
 
     /// <summary>Streams that fail again and again do not take the turns of new ones.</summary>
     private readonly SemaphoreSlim _firstAttempts = new(SearchesMax),
@@ -63,6 +64,19 @@ internal sealed partial class AgentPubSub : IStreamPubSub
         return Task.FromResult<ISet<PubSubSubscriptionState>>(new HashSet<PubSubSubscriptionState>());
     }
 
+    /// <summary>Has the agent read the list of a stream again, if it knows the stream. Call it from any thread.</summary>
+    /// <returns>Completes when the stream's next events wait for the subscriptions that it will find.</returns>
+    public Task CheckAsync(QualifiedStreamId stream)
+    {
+        return Task.Factory.StartNew(Check, default, default, _turns);
+
+        void Check()
+        {
+            if (_agent.Knows(stream) && Subscriptions.OnDoubted(stream) is { } ticket)
+                SearchAsync(stream, ticket).Ignore();
+        }
+    }
+
     /// <summary>Until the agent has ended, its silo takes no other queue, and does not stop.</summary>
     public async Task UnregisterProducer(QualifiedStreamId streamId, GrainId streamProducer) =>
         await Departures.LeaveAsync(streamId).WaitAsync(AnswerTimeout, _time).ConfigureAwait(Quietly);
@@ -79,8 +93,7 @@ internal sealed partial class AgentPubSub : IStreamPubSub
             AskAgainAsync(subscriptionId.Guid, streamId).Ignore();
             throw;
         }
-        if (Subscriptions.SubscriberOf(streamId, subscriptionId.Guid) is not null)
-            _agent.RemoveSubscriber(streamId, subscriptionId);
+        Remove(streamId, subscriptionId.Guid);
     }
 
     public Task<bool> FaultSubscription(QualifiedStreamId streamId, GuidId subscriptionId) =>
@@ -110,12 +123,17 @@ internal sealed partial class AgentPubSub : IStreamPubSub
             {
                 var found = _implicit?.Of(stream) ?? [];
                 Add(stream, found);
+                var had = Subscriptions.OnAsking(stream);
                 var stored = _explicit is null ? [] : await RegisterAsync(stream, _explicit, gate).ConfigureAwait(true);
                 if (!Subscriptions.IsCurrent(stream, ticket))
                     return;
                 Add(stream, stored);
-                Subscriptions.OnRegistered(stream, found.Concat(stored).Select(static each => each.Id).ToHashSet());
-                return;
+                var all = found.Concat(stored).Select(static each => each.Id).ToHashSet();
+                var isComplete = Subscriptions.OnRegistered(stream, all);
+                foreach (var ended in had.Except(all))
+                    Remove(stream, ended);
+                if (isComplete)
+                    return;
             }
             catch (Exception exception) when (Subscriptions.IsCurrent(stream, ticket))
             {
@@ -153,6 +171,12 @@ internal sealed partial class AgentPubSub : IStreamPubSub
                 _agent.AddSubscriber(stream, each);
             else
                 LogImpossible(stream, each.Subscriber.Type, each.Problem);
+    }
+
+    private void Remove(StreamId stream, Guid subscription)
+    {
+        if (Subscriptions.SubscriberOf(stream, subscription) is not null)
+            _agent.RemoveSubscriber(stream, GuidId.GetGuidId(subscription));
     }
 
     /// <summary>The client may be back by then. Otherwise the agent tries once more to remove it.</summary>

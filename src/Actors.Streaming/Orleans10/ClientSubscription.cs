@@ -42,8 +42,7 @@ internal sealed class ClientSubscription
         if (extensions[TypeOf("IStreamConsumerExtension")] is not (object extension, IAddressable reference))
             return [];
         var handles = (IDictionary)Get(extension, "allStreamObservers")!;
-        var pubSub = (IStreamPubSub)
-            Activator.CreateInstance(TypeOf("GrainBasedPubSubRuntime"), client.GetRequiredService<IGrainFactory>())!;
+        var pubSub = ExplicitPubSubOf(client);
         var all = new List<ClientSubscription>();
         foreach (DictionaryEntry entry in handles)
             all.Add(new(handles, entry, reference.GetGrainId(), pubSub));

@@ -1,4 +1,3 @@
-using System.Collections;
 using System.Reflection;
 using Actors.GrainState.Storage;
 using Microsoft.Extensions.Logging;
@@ -41,6 +40,16 @@ internal sealed partial class DeadAgents(
         }
     }
 
+    /// <summary>Whether the silo of an agent is dead, or is no member. The table decides on a silo that may just have joined.</summary>
+    public static async Task<bool> HasEndedAsync(
+        SiloAddress silo,
+        IClusterMembershipService membership,
+        Lazy<Task<MembershipTableData>> table
+    ) =>
+        membership.CurrentSnapshot.Members.TryGetValue(silo, out var member)
+            ? member.Status == SiloStatus.Dead
+            : (await table.Value.ConfigureAwait(false)).TryGet(silo) is null;
+
     private async Task PassAsync<TList>(CancellationToken ended)
     {
         var query = new StateQuery { Prefix = $"{SubscriptionLists.ListType}/{agent.Provider}/", State = SubscriptionLists.StateName };
@@ -54,24 +63,20 @@ internal sealed partial class DeadAgents(
 
     private async Task CleanAsync(StoredState stored, object list, Lazy<Task<MembershipTableData>> members, CancellationToken ended)
     {
-        var producers = ItemsOf(list, "Producers");
-        if (producers.Count + ItemsOf(list, "Consumers").Count == 0)
+        var producers = Internals.ItemsOf(list, "Producers");
+        if (producers.Count + Internals.ItemsOf(list, "Consumers").Count == 0)
             // A conflict means that the stream is in use again.
             await states.ClearAsync(stored.Id, stored.ETag, ended).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         foreach (var producer in producers)
         {
             var (id, stream) = ((GrainId)Internals.Get(producer, "Producer")!, (QualifiedStreamId)Internals.Get(producer, "Stream")!);
-            if (SystemTargetGrainId.TryParse(id, out var target) && await HasEndedAsync(target.GetSiloAddress()).ConfigureAwait(false))
+            if (
+                SystemTargetGrainId.TryParse(id, out var target)
+                && await HasEndedAsync(target.GetSiloAddress(), membership, members).ConfigureAwait(false)
+            )
                 await agent.PubSub.UnregisterProducer(stream, id, ended).ConfigureAwait(false);
         }
-
-        async Task<bool> HasEndedAsync(SiloAddress silo) =>
-            membership.CurrentSnapshot.Members.TryGetValue(silo, out var member)
-                ? member.Status == SiloStatus.Dead
-                : (await members.Value.ConfigureAwait(false)).TryGet(silo) is null;
     }
-
-    private static List<object> ItemsOf(object list, string name) => [.. ((IEnumerable)Internals.Get(list, name)!).Cast<object>()];
 
     [LoggerMessage(Message = "The agents of dead silos were not removed from the subscriptions of streams. This is tried again later.")]
     private partial void LogFailed(LogLevel level, Exception exception);

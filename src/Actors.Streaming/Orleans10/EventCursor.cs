@@ -96,10 +96,11 @@ internal sealed partial class EventCursor(EventCache cache, StreamEvents stream,
         }
     }
 
+    /// <summary>Events that were resent to another subscription leave only their token.</summary>
     public IBatchContainer? GetCurrent(out Exception? exception)
     {
         exception = null;
-        return _current;
+        return _current?.IsFor(Subscription) == false ? EventBatch.StandIn(streamId, _current.SequenceToken) : _current;
     }
 
     /// <summary>New events of the stream are found without a hint.</summary>
@@ -113,7 +114,8 @@ internal sealed partial class EventCursor(EventCache cache, StreamEvents stream,
     public IReadOnlyList<EventBatch> TakeFailed(StreamSequenceToken token)
     {
         _hasFailed = false;
-        return [.. UnderWay.SkipWhile(events => !events.SequenceToken.Equals(token)).Where(static events => events.Count > 0)];
+        var failed = UnderWay.SkipWhile(events => !events.SequenceToken.Equals(token));
+        return [.. failed.Where(events => events.Count > 0 && events.IsFor(Subscription))];
     }
 
     /// <summary>Whether it has just reported a gap. Orleans then disposes of it and asks for another cursor in the same turn, with the

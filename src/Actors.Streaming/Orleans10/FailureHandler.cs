@@ -37,7 +37,7 @@ internal sealed partial class FailureHandler(FailureLog failures, Func<EventCach
         if (failed.Count == 0 || cache.Ended.IsCancellationRequested)
             return;
         LogFailure(streamProviderName, streamIdentity, subscriber, subscriptionId.Guid, trouble?.Exception);
-        foreach (var events in failed)
+        foreach (var events in failed.Select(events => events.StartingAt(trouble?.Refused)))
             await RegisterRetry
                 .UntilKnownAsync(
                     ended => RecordAsync(subscriptionId.Guid, events, new(subscriber, trouble?.Exception), ended),

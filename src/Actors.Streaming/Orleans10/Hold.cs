@@ -30,6 +30,9 @@ internal enum HoldState
     /// <summary>It stands for all subscriptions of a stream while they are looked up.</summary>
     Registering,
 
+    /// <summary>It stands for the subscriptions that the agent may have missed, while it reads their list again.</summary>
+    Checking,
+
     /// <summary>The agent asks the subscriber where to begin.</summary>
     Joining,
 
@@ -53,6 +56,9 @@ internal sealed class Hold(StreamEvents stream, Lag lag, long since) : IPlace
 
     /// <summary>Why its subscriber was not found, if an exception says so.</summary>
     public Trouble? Trouble { get; set; }
+
+    /// <summary>Whether the list of subscriptions may have changed since the agent last asked for it.</summary>
+    public bool IsOutdated { get; set; }
 
     public bool IsDisposed { get; set; }
 

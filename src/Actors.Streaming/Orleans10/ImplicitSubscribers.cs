@@ -21,6 +21,7 @@ internal sealed class ImplicitSubscribers(IServiceProvider services)
     private readonly SubscriberClasses _classes = services.GetRequiredService<SubscriberClasses>();
 
     /// <summary>Those of the classes that any silo has now, or had a short time ago.</summary>
+    /// <exception cref="TypeLoadException">The classes are unknown. <see cref="Addressees"/> tells that cause by this class.</exception>
     public List<FoundSubscription> Of(QualifiedStreamId stream)
     {
         var space = Encoding.UTF8.GetString(stream.StreamId.Namespace.Span);
@@ -32,8 +33,17 @@ internal sealed class ImplicitSubscribers(IServiceProvider services)
         return [.. subscribers.DistinctBy(static each => TypeOfClass.Call<GrainType>(each)).Select(each => Find(each, stream))];
     }
 
-    private static IEnumerable<object> In(object? table, string space) =>
-        table is null ? [] : ClassesOf.Call<IEnumerable>(table, space).Cast<object>();
+    private static IEnumerable<object> In(object? table, string space)
+    {
+        try
+        {
+            return table is null ? [] : ClassesOf.Call<IEnumerable>(table, space).Cast<object>();
+        }
+        catch (Exception exception)
+        {
+            throw new TypeLoadException($"The classes that subscribe to namespace '{space}' are unknown. Fix their predicates.", exception);
+        }
+    }
 
     private FoundSubscription Find(object subscriber, QualifiedStreamId stream)
     {

@@ -1,4 +1,6 @@
+using System.Collections;
 using System.Reflection;
+using Microsoft.Extensions.DependencyInjection;
 using Orleans.Streams;
 
 namespace Actors.Streaming.Orleans10;
@@ -22,6 +24,12 @@ internal static class Internals
     /// <summary>Calls a method, and throws what it throws.</summary>
     public static T Call<T>(this MethodInfo method, object target, params object?[] arguments) =>
         (T)method.Invoke(target, BindingFlags.DoNotWrapExceptions, null, arguments, null)!;
+
+    /// <summary>The stored subscriptions, as a silo or a client reaches them.</summary>
+    public static IStreamPubSub ExplicitPubSubOf(IServiceProvider services) =>
+        (IStreamPubSub)Activator.CreateInstance(TypeOf("GrainBasedPubSubRuntime"), services.GetRequiredService<IGrainFactory>())!;
+
+    public static List<object> ItemsOf(object target, string name) => [.. ((IEnumerable)Get(target, name)!).Cast<object>()];
 
     public static object? Get(object target, string name) =>
         target.GetType().GetMember(name, Members) switch

@@ -11,7 +11,8 @@ internal sealed class ProviderProperties(string provider) : IGrainPropertiesProv
 {
     public const string Appender = "actors.stream-appender";
 
-    private const string Prefix = "actors.streams/";
+    private const string Prefix = "actors.streams/",
+        KnowsAddressees = "addressees";
 
     private static readonly GrainType AppenderType = GrainType.Create(Appender);
 
@@ -21,9 +22,13 @@ internal sealed class ProviderProperties(string provider) : IGrainPropertiesProv
             ? declared.Find(FeatureKinds.Streams, provider) is not null
             : silo.Manifest!.Grains.GetValueOrDefault(AppenderType)?.Properties.ContainsKey(Prefix + provider) == true;
 
+    /// <summary>Whether a silo has a provider, and delivers resent events to all subscriptions, as releases before 0.10 do.</summary>
+    public static bool IgnoresAddressees(RunningSilo silo, string provider) =>
+        silo.Manifest!.Grains.GetValueOrDefault(AppenderType)?.Properties.GetValueOrDefault(Prefix + provider) is "";
+
     public void Populate(Type grainClass, GrainType grainType, Dictionary<string, string> properties)
     {
         if (grainType == AppenderType)
-            properties[Prefix + provider] = "";
+            properties[Prefix + provider] = KnowsAddressees;
     }
 }

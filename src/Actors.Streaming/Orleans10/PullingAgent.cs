@@ -45,7 +45,7 @@ internal sealed class PullingAgent
     public EventCache Cache { get; private set; }
 
     /// <inheritdoc cref="Cache"/>
-    public Departures Departures => ((AgentPubSub)PubSubField.GetValue(_agent)!).Departures;
+    public AgentPubSub Lookups => (AgentPubSub)PubSubField.GetValue(_agent)!;
 
     /// <summary>Orleans' own.</summary>
     public IStreamPubSub PubSub { get; }

@@ -20,6 +20,7 @@ internal sealed partial class QueueBalancer(string provider, IServiceProvider se
     private volatile IReadOnlyList<RunningSilo> _having = [];
     private volatile HashSet<SiloAddress> _lacking = [];
     private volatile bool _haveAllProvider = true;
+    private volatile Func<StreamId, SiloAddress?>? _ownerOf;
     private bool _hasKnownAll;
 
     /// <summary>Ours, unless the application has replaced Orleans' balancer for all providers.</summary>
@@ -46,6 +47,9 @@ internal sealed partial class QueueBalancer(string provider, IServiceProvider se
                 .Select(static silo => silo.Address)
                 .MinBy(silo => HashCode.Combine(silo, grain));
 
+    /// <summary>The silo that should deliver a stream; null if it is not known.</summary>
+    public SiloAddress? OwnerOf(StreamId stream) => _ownerOf?.Invoke(stream);
+
     /// <summary>Whether a silo is known to lack the provider.</summary>
     public bool Lacks(SiloAddress silo) => _lacking.Contains(silo);
 
@@ -63,6 +67,7 @@ internal sealed partial class QueueBalancer(string provider, IServiceProvider se
         if (!(_hasKnownAll |= view.IsComplete) || Cancellation.IsCancellationRequested)
             return;
         var (before, owners) = (_mine, new QueueOwners(view.Silos, _serviceId, provider, _ring));
+        _ownerOf = stream => owners.OwnerOf(mapper.GetQueueForStream(stream));
         _mine = [.. mapper.GetAllQueues().Where(queue => SiloAddress.Equals(owners.OwnerOf(queue)))];
         if (!_mine.SequenceEqual(before))
             NotifyListeners().Ignore();

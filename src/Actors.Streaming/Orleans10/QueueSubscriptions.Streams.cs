@@ -1,3 +1,5 @@
+using Actors.Streaming.Queues;
+
 namespace Actors.Streaming.Orleans10;
 
 /// <summary>The events of a stream that the agent has taken up wait until its subscriptions are found: see
@@ -26,6 +28,39 @@ internal sealed partial class QueueSubscriptions
             var first = cache.Find(stream)?.Cursors.Min(static cursor => (long?)cursor.Undelivered);
             Keep(new(stream, Guid.Empty, first ?? cache.End), subscriber: null).State = HoldState.Registering;
             return _known[stream] = ++_tickets;
+        }
+    }
+
+    /// <summary>The agent may have missed a subscription of a stream that it knows. That one gets all events from now on.</summary>
+    /// <returns>The ticket of a new search; null if one is under way, which then asks once more.</returns>
+    public long? OnDoubted(StreamId stream)
+    {
+        lock (cache.Lock)
+        {
+            var all = Keep(new(stream, Guid.Empty, cache.End), subscriber: null);
+            all.IsOutdated = true;
+            if (all.State != HoldState.Expected)
+                return null;
+            all.State = HoldState.Checking;
+            return _known[stream] = ++_tickets;
+        }
+    }
+
+    /// <summary>The agent is about to read the list of a stream.</summary>
+    /// <returns>The explicit subscriptions that it has. Those that the list lacks have ended.</returns>
+    public List<Guid> OnAsking(StreamId stream)
+    {
+        lock (cache.Lock)
+        {
+            FindHold(stream, Guid.Empty)?.IsOutdated = false;
+            return
+            [
+                .. from place in cache.Find(stream)?.Places ?? []
+                where place is EventCursor or Hold { State: HoldState.Joining }
+                let id = place.Lag.Subscription
+                where id != Guid.Empty && EventBatch.IsExplicit(id)
+                select id,
+            ];
         }
     }
 
@@ -68,12 +103,18 @@ internal sealed partial class QueueSubscriptions
     }
 
     /// <summary>All subscriptions of a stream were found. Others that were expected have ended.</summary>
-    public void OnRegistered(StreamId stream, IReadOnlySet<Guid> found)
+    /// <returns>False if the agent must ask once more.</returns>
+    public bool OnRegistered(StreamId stream, IReadOnlySet<Guid> found)
     {
         lock (cache.Lock)
+        {
+            if (FindHold(stream, Guid.Empty) is { IsOutdated: true })
+                return false;
             foreach (var (id, hold) in cache.Find(stream)?.Holds?.ToList() ?? [])
                 if (hold.State != HoldState.Joining && !found.Contains(id))
                     End(hold);
+            return true;
+        }
     }
 
     /// <summary>The subscriptions of a stream, if each has its cursor and all events; otherwise null.</summary>

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Actors.Streaming.Failures;
+using Orleans.Streams;
 
 namespace Actors.Streaming.Orleans10;
 
@@ -8,7 +9,11 @@ namespace Actors.Streaming.Orleans10;
 /// <param name="Class">That of the last exception.</param>
 /// <param name="Exception">As <see cref="FailureCause.TextOf"/> writes it.</param>
 /// <param name="Attempts">How many have failed for the present event.</param>
-internal sealed record Trouble(long Since, string Class, string Exception, int Attempts);
+internal sealed record Trouble(long Since, string Class, string Exception, int Attempts)
+{
+    /// <summary>The furthest event of a batch that the subscriber has refused, after accepting those before; null if unknown.</summary>
+    public StreamSequenceToken? Refused { get; init; }
+}
 
 /// <summary>The subscriptions of a queue whose last call has failed. Orleans tells a handler of failures no exception.</summary>
 /// <remarks>The subscriber is part of the key, because implicit subscriptions of different streams may have the same id.</remarks>
@@ -20,8 +25,17 @@ internal sealed class Troubles(TimeProvider time)
     public Trouble After(Trouble? before, Exception exception) =>
         new(before?.Since ?? time.GetTimestamp(), exception.GetType().Name, FailureCause.TextOf(exception), (before?.Attempts ?? 0) + 1);
 
-    public Trouble OnFailed(Guid subscription, GrainId? subscriber, Exception exception) =>
-        _all[(subscription, subscriber)] = After(_all.GetValueOrDefault((subscription, subscriber)), exception);
+    public Trouble OnFailed(Guid subscription, GrainId? subscriber, Exception exception)
+    {
+        var before = _all.GetValueOrDefault((subscription, subscriber));
+        return _all[(subscription, subscriber)] = AcceptedEvents.AddTo(
+            After(before, exception) with
+            {
+                Refused = before?.Refused,
+            },
+            exception
+        );
+    }
 
     /// <summary>Orleans goes on with the next event.</summary>
     /// <param name="subscriber">Its grain or client.</param>

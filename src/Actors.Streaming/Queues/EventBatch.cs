@@ -50,6 +50,10 @@ internal sealed class EventBatch : IBatchContainer
     [Id(6)]
     public ReadOnlyMemory<byte> Events { get; init; }
 
+    /// <summary>The subscription that gets resent events; empty for all explicit ones, and null for all. Only agents know it.</summary>
+    [field: NonSerialized]
+    public Guid? Addressee { get; private init; }
+
     public StreamSequenceToken SequenceToken => EventPosition.Token(Position, Place);
 
     /// <summary>What the batch takes in memory.</summary>
@@ -79,6 +83,25 @@ internal sealed class EventBatch : IBatchContainer
 
     public Dictionary<string, object>? ReadContext() =>
         Context.IsEmpty ? null : _serializer.Deserialize<Dictionary<string, object>>(Context);
+
+    /// <summary>Whether a subscription gets the events. An empty id stands for unknown subscriptions, which may get them.</summary>
+    public bool IsFor(Guid subscription) =>
+        Addressee is not { } addressee
+        || subscription == addressee
+        || subscription == Guid.Empty
+        || (addressee == Guid.Empty && IsExplicit(subscription));
+
+    /// <summary>Orleans marks the ids of implicit subscriptions in their last byte.</summary>
+    public static bool IsExplicit(Guid subscription) => subscription.ToByteArray()[^1] < 0x80;
+
+    /// <summary>The batch for another <see cref="Addressee"/>.</summary>
+    public EventBatch For(Guid? addressee) => Part(Place, First, Count, addressee);
+
+    /// <summary>The batch without the events before one of them; the whole batch for any other token.</summary>
+    public EventBatch StartingAt(StreamSequenceToken? token) =>
+        token?.SequenceNumber == Position && token.EventIndex > First && token.EventIndex < First + Count
+            ? Part(Place, token.EventIndex, First + Count - token.EventIndex)
+            : this;
 
     /// <summary>The batch under another token.</summary>
     public EventBatch At(int place) => place == Place ? this : Part(place, First, Count);
@@ -123,6 +146,7 @@ internal sealed class EventBatch : IBatchContainer
     {
         var output = Begin(StreamId, First + Count, Context.Span);
         output.Write(Events.Span);
+        new EventTrailer(First, Addressee).AppendTo(output);
         return WireBuffer.Finish(output);
     }
 
@@ -157,14 +181,18 @@ internal sealed class EventBatch : IBatchContainer
         var stream = StreamId.Create(input.ReadBytes(SlotBatch.BytesMax), input.ReadBytes(SlotBatch.BytesMax));
         var count = (int)input.ReadNumber();
         var context = input.ReadBytes(SlotBatch.BytesMax).Length;
+        var events = entry[^input.Left..];
+        var (first, addressee) = EventTrailer.TakeFrom(ref events);
         return new EventBatch(serializer)
         {
             StreamId = stream,
             Position = position,
             Place = EventPosition.InTurn,
-            Count = count,
+            First = first,
+            Count = count - first,
             Context = entry[^(input.Left + context)..^input.Left],
-            Events = entry[^input.Left..],
+            Events = events,
+            Addressee = addressee,
         };
     }
 
@@ -174,7 +202,9 @@ internal sealed class EventBatch : IBatchContainer
 
     private static Type Unboxed(Type type) => type.IsEnum ? type.GetEnumUnderlyingType() : type;
 
-    private EventBatch Part(int place, int first, int count) =>
+    private EventBatch Part(int place, int first, int count) => Part(place, first, count, Addressee);
+
+    private EventBatch Part(int place, int first, int count, Guid? addressee) =>
         new(_serializer)
         {
             StreamId = StreamId,
@@ -184,5 +214,6 @@ internal sealed class EventBatch : IBatchContainer
             Count = count,
             Context = Context,
             Events = Events,
+            Addressee = addressee,
         };
 }

@@ -39,7 +39,7 @@ internal sealed class LastEvents(long floor)
     /// <summary>Notes the next events of the queue. They count once they are delivered.</summary>
     public void Add(EventBatch events)
     {
-        _waiting.Enqueue((events.Position, events.Count - 1, HashOf(events.StreamId)));
+        _waiting.Enqueue((events.Position, events.First + events.Count - 1, HashOf(events.StreamId)));
         if (_waiting.Count < WaitingMax)
             return;
         if (Position < Unread)
@@ -52,7 +52,7 @@ internal sealed class LastEvents(long floor)
     public void CatchUp(IEnumerable<EventBatch> read, long end)
     {
         foreach (var events in read.Where(events => events.Position >= Position && events.Position < end))
-            Count(events.Position, events.Count - 1, HashOf(events.StreamId));
+            Count(events.Position, events.First + events.Count - 1, HashOf(events.StreamId));
         Position = Math.Max(Position, end);
     }
 

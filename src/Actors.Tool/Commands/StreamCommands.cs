@@ -17,7 +17,7 @@ internal static class StreamCommands
                 program,
                 "resend",
                 StreamOperations.Resend,
-                "Resend failed events to all subscriptions of their stream.",
+                "Resend failed events to the subscribers that have failed.",
                 "sent again",
                 mayBeAll: true
             ),

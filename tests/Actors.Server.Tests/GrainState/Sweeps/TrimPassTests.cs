@@ -167,7 +167,12 @@ public sealed class TrimPassTests(SweptCluster cluster)
     }
 
     /// <summary>0.9 has left such versions, and the log may never be written again.</summary>
-    [Theory(Timeout = Hang.AfterMs), InlineData("system/purged/0badcafe"), InlineData("system/roster/of-old"), InlineData("system/feeds/old")]
+    [
+        Theory(Timeout = Hang.AfterMs),
+        InlineData("system/purged/0badcafe"),
+        InlineData("system/roster/of-old"),
+        InlineData("system/feeds/old")
+    ]
     public async Task A_pass_trims_the_versions_that_have_piled_up_in_a_log_of_the_system(string log)
     {
         for (var slot = 0; slot < 5; slot++)
