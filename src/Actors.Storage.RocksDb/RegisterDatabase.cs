@@ -109,6 +109,17 @@ internal sealed partial class RegisterDatabase : IDisposable
         Write(batch, durable: true);
     }
 
+    /// <summary>Writes the first record of a new store, and gives its family a table. If the manifest is lost, only tables tell a salvage
+    /// which families exist, and RocksDB drops the logged batches that touch an unknown family.</summary>
+    internal void CreateMeta(StoreMeta meta)
+    {
+        WriteMeta(meta);
+        _database.Flush(Meta);
+        // The flush has ended the log, and the next one must begin with a synced batch: see BeginLog.
+        (_log, _isBegun) = (_database.CurrentLog(), false);
+        WriteMeta(meta);
+    }
+
     /// <summary>The failure after which nothing may be read or written, because it is unknown what is on disk; null
     /// if there is none.</summary>
     internal Exception? Failure => Volatile.Read(ref _failure);

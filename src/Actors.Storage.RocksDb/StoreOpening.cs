@@ -70,7 +70,7 @@ internal static class StoreOpening
                 StoreAdvice.Damaged
             );
         var meta = new StoreMeta(Guid.NewGuid(), node, 0);
-        database.WriteMeta(meta);
+        database.CreateMeta(meta);
         return meta;
     }
 }

@@ -63,10 +63,11 @@ public sealed class DurabilityTests : IDisposable
     [Fact]
     public void What_is_read_after_reopening_was_moved_from_the_log_to_a_table()
     {
+        var ofCreation = BytesInTables();
         _store.Write(Batch(0, 64), durable: false);
-        Assert.Equal(0, BytesInTables());
+        Assert.Equal(ofCreation, BytesInTables());
         _store.Reopen();
-        Assert.True(BytesInTables() > 0);
+        Assert.True(BytesInTables() > ofCreation);
         Assert.Equal(0, new FileInfo(_directory.Log).Length);
     }
 

@@ -132,6 +132,26 @@ public sealed class SalvageTests : IDisposable
     }
 
     [Fact]
+    public void A_store_that_never_restarted_loses_nothing_with_its_manifest()
+    {
+        using var fresh = new TempStore();
+        _written.Clear();
+        using (var store = fresh.Open())
+            Write(store, Batch(0, 100));
+        var manifest = File.ReadAllBytes(fresh.Largest("MANIFEST-*"));
+        for (var start = 0; start < manifest.Length; start += LogRecord.Length(manifest.AsSpan(start))!.Value)
+        {
+            using var copy = fresh.Copy();
+            Files.FlipBit(copy.Largest("MANIFEST-*"), start + 8);
+            using var salvage = new StoreSalvage(copy.Path);
+            Assert.Empty(FindWrong(salvage));
+        }
+        File.Delete(fresh.Largest("MANIFEST-*"));
+        using var rebuilt = new StoreSalvage(fresh.Path);
+        Assert.Empty(FindWrong(rebuilt));
+    }
+
+    [Fact]
     public void After_random_damage_each_missing_stale_or_returned_register_is_reported()
     {
         var random = new Random(1);

@@ -56,6 +56,8 @@ public sealed class TornManifestTests : IDisposable
         using var database = RegisterDatabase.Open(directory, new());
         if (work is "flush")
         {
+            // A fourth table would start a compaction, whose record would be the last.
+            database.Files.Rewrite(database.Meta, KeyRange.All);
             using var batch = new WriteBatch();
             batch.Put("any"u8, "value"u8, database.Meta);
             database.Write(batch, durable: true);
