@@ -29,7 +29,7 @@ public sealed class StoreFuzzTests
         row.Begin(floor: 300, ownEnd: 200);
         row.TryPut(300, AcceptorState.Initial with { Chosen = Winner });
         row.TryPut(301, Sample.Promised(7));
-        Check<InvalidDataException>(Key, bytes => row.Load(new(Key, bytes)), row.Seal(Key).ToArray());
+        Check<InvalidDataException>(Key, bytes => new StateRowBuilder().Load(new(Key, bytes)), row.Seal(Key).ToArray());
     }
 
     [Fact]
