@@ -160,6 +160,28 @@ public sealed class LeavingTests(PostgresServer server)
                 .DeployAsync();
     }
 
+    /// <summary>The recipe of docs/move.md for listing the grains of Orleans' table.</summary>
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
+    public async Task The_table_of_ADO_NET_keeps_integer_and_Guid_keys_but_not_the_spelling_of_a_string()
+    {
+        var (database, guid) = (await NewDatabaseAsync(), Guid.NewGuid());
+        await using var cluster = await DeployAsync(AdoNet(database));
+
+        Assert.Equal(["0", "-731", "eu"], await ColumnsOfAsync("integer", GrainIdKeyExtensions.CreateIntegerKey(-731, "eu")));
+        var halves = (await ColumnsOfAsync("guid", GrainIdKeyExtensions.CreateGuidKey(guid)))[..2].Select(long.Parse);
+        Assert.Equal(guid, new Guid([.. halves.SelectMany(BitConverter.GetBytes)]));
+        Assert.Equal(await ColumnsOfAsync("padded", IdSpan.Create("00731")), await ColumnsOfAsync("short", IdSpan.Create("731")));
+        Assert.Equal(["0", $"{0xada}", ""], await ColumnsOfAsync("word", IdSpan.Create("ada")));
+
+        async Task<string[]> ColumnsOfAsync(string state, IdSpan key)
+        {
+            var storage = cluster.Services("n1").GetRequiredKeyedService<IGrainStorage>(New);
+            await storage.WriteStateAsync(state, GrainId.Create(GrainType.Create("plain"), key), new GrainState<Tally>(new()));
+            var rows = await database.QueryAsync($"select concat(id_high, ',', id_low, ',', id_text) from states where type = '{state}'");
+            return Assert.Single(rows).Split(',');
+        }
+    }
+
     [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task An_empty_cluster_clears_no_copy_of_production()
     {
