@@ -109,6 +109,7 @@ internal sealed class ScalarShape(Type type, bool isText, JsonSerializer json) :
     private object? ReadCommonText(JsonElement node) =>
         _code is TypeCode.String ? node.Text()
         : _code is TypeCode.DateTime && node.TryGetDateTime(out var time) ? InZone(time)
+        : Type == typeof(byte[]) && node.TryGetBytesFromBase64(out var bytes) ? bytes
         : Type == typeof(Guid) && node.TryGetGuid(out var id) ? id
         : Type == typeof(DateTimeOffset) && node.TryGetDateTimeOffset(out var moment) ? moment
         : Type == typeof(TimeSpan) && TimeSpan.TryParseExact(node.Text(), "c", CultureInfo.InvariantCulture, out var span) ? span

@@ -41,6 +41,7 @@ internal sealed class StateCodec(
     private readonly ILogger _logger = loggers.CreateLogger(LogCategories.Codec);
     private readonly SubscriptionLists _lists = new(bytesMax);
     private readonly ConcurrentDictionary<Type, bool> _readable = new();
+    private readonly ConcurrentDictionary<Type, Lock> _firstWrites = new();
     private readonly ConcurrentDictionary<(StateProblem, string State, GrainId Grain), long> _said = new();
 
     /// <summary>What is wrong with states.</summary>
@@ -97,9 +98,8 @@ internal sealed class StateCodec(
         BinaryData bytes;
         try
         {
-            bytes = ReloadedJson.Write(serializer, state, carried);
-            if (bytes.Length <= bytesMax && !_readable.ContainsKey(typeof(T)))
-                RequireReadable<T>(carried is null ? bytes : serializer.Serialize(state));
+            bytes = (_readable.ContainsKey(typeof(T)) ? null : TryWriteFirst(state, carried))
+                ?? ReloadedJson.Write(serializer, state, carried);
         }
         catch (Exception cause) when (MemoryShortage.Is(cause))
         {
@@ -127,7 +127,7 @@ internal sealed class StateCodec(
     {
         try
         {
-            return ReloadedJson.Write(serializer, state, carried);
+            return ReloadedJson.Write(serializer, state, carried) is var bytes && bytes.Length <= bytesMax ? bytes.ToMemory() : default;
         }
         catch (Exception cause)
         {
@@ -189,6 +189,21 @@ internal sealed class StateCodec(
         );
         if (problem is StateProblem.TooLarge)
             throw new ArgumentException(text, nameof(state));
+    }
+
+    /// <summary>Writes and checks one state of a class at a time: in a first burst, each thread would hold a state and its copy.</summary>
+    /// <returns>Null if another state has passed the check meanwhile.</returns>
+    private BinaryData? TryWriteFirst<T>(T? state, CarriedWrite? carried)
+    {
+        lock (_firstWrites.GetOrAdd(typeof(T), static _ => new()))
+        {
+            if (_readable.ContainsKey(typeof(T)))
+                return null;
+            var bytes = ReloadedJson.Write(serializer, state, carried);
+            if (bytes.Length <= bytesMax)
+                RequireReadable<T>(carried is null ? bytes : serializer.Serialize(state));
+            return bytes;
+        }
     }
 
     /// <summary>Refuses a class of which the serializer reads nothing back. It asks once for each class, with the first state that

@@ -42,8 +42,15 @@ internal sealed class StateMemory(long memory, TimeSpan waitMax, TimeProvider ti
     private async Task<IDisposable?> WaitAsync<T>(EncodedState<T> state)
     {
         var (bytes, hash) = (state.Bytes.Length, SHA256.HashData(state.Bytes.Span));
-        if (!_repeats.GetOrAdd(typeof(T), _ => IsSame(state.EncodeAgain(), hash)))
-            return _writes.TryOverdraw(bytes, OverdraftTimes) ?? throw MemoryShortage.Of(state.Id);
+        if (!_repeats.TryGetValue(typeof(T), out var repeats))
+        {
+            // The thread may wait for its turn to encode.
+            state.Bytes = default;
+            state.Bytes = state.EncodeAgain();
+            repeats = _repeats.GetOrAdd(typeof(T), IsSame(state.Bytes, hash));
+        }
+        if (!repeats)
+            return (state.Bytes.IsEmpty ? null : _writes.TryOverdraw(bytes, OverdraftTimes)) ?? throw MemoryShortage.Of(state.Id);
         state.Bytes = default;
         var loan = await _writes.BorrowAsync(bytes).ConfigureAwait(true) ?? throw MemoryShortage.Of(state.Id);
         try
