@@ -78,6 +78,24 @@ public sealed class SwitchPageTests(Browser browser, SharedSilo silo)
         visitor.AssertQuiet();
     }
 
+    [Fact]
+    public async Task Repair_brings_the_outcome_to_a_node_that_was_cut_off_only_when_it_is_healed()
+    {
+        await silo.HealedAsync();
+        await using var visitor = await browser.VisitAsync(url: silo.Url);
+        await visitor.OpenAsync("/");
+        await visitor.Page.Locator("[data-place]").ClickAsync();
+        await Eventually.IsAsync("n3 is in sync", () => IsBehindByAsync("0"));
+        await SwitchAsync("n3", "cut");
+        await visitor.Ask("Shipped").ClickAsync();
+        await Expect(visitor.State).ToHaveAttributeAsync("data-state", "Shipped");
+        var knows = visitor.Page.Locator("[data-acceptor=n3]", new() { HasText = "ship" });
+        await Eventually.IsAsync("repair has tried n3", async () => await IsBehindByAsync("[1-9]") || await knows.CountAsync() > 0);
+        Assert.Equal(0, await knows.CountAsync());
+        await SwitchAsync("n3", "heal");
+        await Expect(knows).ToBeVisibleAsync();
+    }
+
     [Fact(Explicit = true)]
     public async Task A_process_of_one_node_has_no_switches_and_says_why_and_its_page_goes_on_without_the_others()
     {
@@ -107,6 +125,10 @@ public sealed class SwitchPageTests(Browser browser, SharedSilo silo)
         using var answer = await silo.Client.PostAsync($"/nodes/{node}/{what}", null);
         answer.EnsureSuccessStatusCode();
     }
+
+    /// <summary>Whether n1 reports that n3 lacks a number of writes that begins with this pattern.</summary>
+    private async Task<bool> IsBehindByAsync(string writes) =>
+        Regex.IsMatch(await silo.Client.GetStringAsync("/metrics"), $"repair_behind.*node=\"n1\".*peer=\"n3\"}} {writes}");
 
     private static ILocator Node(Visitor visitor, string node) => visitor.Page.Locator($"[data-switch={node}]");
 }

@@ -61,8 +61,7 @@ internal sealed partial class AcceptorEndpoint(
     /// <param name="direct">The other side of the direct connection; null for a grain call.</param>
     public async Task<BatchAnswer> ProcessAsync(string fingerprint, string node, ReadOnlyMemory<byte> batch, Origin? direct = null)
     {
-        if (observer?.IsCut(Name, node) == true)
-            throw new TimeoutException($"The link between '{Name}' and '{node}' is cut off.");
+        observer?.RequireLink(Name, node);
         if (await LayoutOfAsync(fingerprint).ConfigureAwait(false) is not { } layout)
             return default;
         var request = DecodeOfClient(batch, layout);

@@ -2,6 +2,7 @@ using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Listing;
 using Actors.Runtime;
+using Actors.Runtime.Tracing;
 using Actors.Server.Calls;
 using Actors.Server.Hosting;
 using Actors.Server.Transport;
@@ -15,7 +16,8 @@ internal sealed class QuorumRanges(
     IGrainFactory grains,
     LiveNodes nodes,
     RangeSource source,
-    TimeProvider time
+    TimeProvider time,
+    INodeObserver? observer
 )
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
@@ -107,6 +109,7 @@ internal sealed class QuorumRanges(
         if (name == node.Name)
             return await Source.ReadAsync(node, request, layout.Epoch, layout.Fingerprint).ConfigureAwait(false);
         nodes.Require(name);
+        observer?.RequireLink(node.Name, name);
         var (page, inherits) = await grains
             .GetGrain<IAcceptorBatchGrain>(name)
             .ReadRangeAsync(RangeCodec.Encode(request), layout.Epoch, layout.Fingerprint)

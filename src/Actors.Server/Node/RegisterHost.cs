@@ -73,7 +73,7 @@ internal sealed class RegisterHost(
     public ILogger Logger { get; } = loggers.CreateLogger(LogCategories.Registers);
 
     /// <summary>Reads the pages of lists.</summary>
-    public QuorumRanges Ranges { get; } = new(options, grains, nodes, new(() => options.Value.ListBytesPerSecond, scheduler), time);
+    public QuorumRanges Ranges { get; } = new(options, grains, nodes, new(() => options.Value.ListBytesPerSecond, scheduler), time, observer);
 
     /// <inheritdoc cref="DiskReserve.AlmostFull"/>
     public string? AlmostFull => disk.AlmostFull;
@@ -211,7 +211,7 @@ internal sealed class RegisterHost(
     /// <remarks>The caller may be on the thread of the sockets, which must not wait for the disk.</remarks>
     Task<Proposal[]?> ILogRegisters.PeekAsync(RegisterKey[] keys) => Task.Run(() => Node.Peek(keys));
 
-    bool ILogPeers.Reaches(string node) => node == Name || _direct?.Reaches(node) != false;
+    bool ILogPeers.Reaches(string node) => node == Name || (observer?.IsCut(Name, node) != true && _direct?.Reaches(node) != false);
 
     Task<DecidedSlots?> ILogPeers.AppendAsync(string node, ForwardedEntries entries)
     {
@@ -274,7 +274,9 @@ internal sealed class RegisterHost(
         async Task<Proposal?> AskAsync(string acceptor)
         {
             nodes.Require(acceptor);
-            return await grains.GetGrain<IAcceptorBatchGrain>(acceptor).WaitAsync(key.Value);
+            var found = await grains.GetGrain<IAcceptorBatchGrain>(acceptor).WaitAsync(key.Value);
+            observer?.RequireLink(Name, acceptor);
+            return found;
         }
     }
 

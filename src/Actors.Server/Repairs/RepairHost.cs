@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Actors.Runtime;
+using Actors.Runtime.Tracing;
 using Actors.Server.Node;
 using Actors.Server.Transport;
 
@@ -20,7 +21,7 @@ internal interface IRepairHost
 }
 
 /// <summary>A node of our membership, with its cluster transport.</summary>
-internal sealed class RepairHost(MembershipHost node, DiskReserve disk) : IRepairHost
+internal sealed class RepairHost(MembershipHost node, DiskReserve disk, INodeObserver? observer = null) : IRepairHost
 {
     public string Name => node.Name;
 
@@ -28,11 +29,14 @@ internal sealed class RepairHost(MembershipHost node, DiskReserve disk) : IRepai
 
     public PaxosNode StoreOf(string store) => node.Cluster.Reconfiguration.Stores.Require(store);
 
-    public Task<byte[]> SendAsync(string other, RepairCall call, CancellationToken cancellationToken) =>
-        node.Cluster.Peers.PostAsync(
+    public Task<byte[]> SendAsync(string other, RepairCall call, CancellationToken cancellationToken)
+    {
+        observer?.RequireLink(Name, other);
+        return node.Cluster.Peers.PostAsync(
             other,
             Wire.Repair,
             JsonSerializer.SerializeToUtf8Bytes(call, WireJson.Default.RepairCall),
             cancellationToken
         );
+    }
 }
