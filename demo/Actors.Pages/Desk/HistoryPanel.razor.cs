@@ -27,7 +27,7 @@ public sealed partial class HistoryPanel
     {
         if (!RendererInfo.IsInteractive)
             return;
-        _tail = new LogTail<OrderEvent>(ShownMax, Time, StateHasChanged) { Words = DeskWords.Problem };
+        _tail = new LogTail<OrderEvent>(ShownMax, Time, StateHasChanged) { Words = DeskWords.Problem, Read = History.ReadAsync };
         _ = _tail.FollowAsync(History.LengthAsync, History.TailAsync, _closed.Token);
     }
 }

@@ -56,8 +56,8 @@ public sealed partial class LogPage
 
     private async Task FollowAsync(string name, CancellationToken cancellationToken)
     {
-        _tail = new LogTail<JsonElement>(LogSlots.KeptMax, Time, StateHasChanged) { Words = DeskWords.Problem };
         await using var log = Registers.Log<JsonElement>(name);
+        _tail = new LogTail<JsonElement>(LogSlots.KeptMax, Time, StateHasChanged) { Words = DeskWords.Problem, Read = log.ReadAsync };
         await _tail.FollowAsync(log.LengthAsync, log.TailAsync, cancellationToken);
     }
 

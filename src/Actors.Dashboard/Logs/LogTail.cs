@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Actors.Log;
+using Actors.Protocol.Log;
 using Actors.Runtime;
 
 namespace Actors.Dashboard.Logs;
@@ -11,6 +12,9 @@ namespace Actors.Dashboard.Logs;
 /// <param name="changed">Called in the context of <see cref="FollowAsync"/>, a few times a second at most.</param>
 public sealed class LogTail<T>(int keptMax, TimeProvider time, Action changed)
 {
+    /// <summary>Each read also reads the slots in which its entries may have been before, so few long reads cost least.</summary>
+    private const int EarlierSlots = EntryWindow.DefaultSlots;
+
     private static readonly TimeSpan ChangeEvery = TimeSpan.FromMilliseconds(100),
         Pause = TimeSpan.FromSeconds(1);
 
@@ -19,7 +23,7 @@ public sealed class LogTail<T>(int keptMax, TimeProvider time, Action changed)
     /// <summary>The newest first.</summary>
     public IReadOnlyList<LogSlot<T>> Slots { get; private set; } = [];
 
-    /// <summary>Whether the log had no slots when its end was found.</summary>
+    /// <summary>Whether the log had nothing to show when its end was found.</summary>
     public bool IsEmpty { get; private set; }
 
     /// <summary>Why no more slots come; null while they may.</summary>
@@ -27,6 +31,10 @@ public sealed class LogTail<T>(int keptMax, TimeProvider time, Action changed)
 
     /// <summary>What to say while the registers do not answer.</summary>
     public Func<RegisterException, string> Words { get; init; } = static exception => exception.Message;
+
+    /// <summary>Reads the slots from one up to another. The last slots may hold only repeated entries, and then earlier slots are shown.
+    /// Null if the page shows such slots in another way.</summary>
+    internal Func<long, long, CancellationToken, IAsyncEnumerable<LogSlot<T>>>? Read { get; init; }
 
     /// <summary>Follows the log until it is cancelled.</summary>
     /// <param name="length">Finds its end.</param>
@@ -44,9 +52,11 @@ public sealed class LogTail<T>(int keptMax, TimeProvider time, Action changed)
             try
             {
                 var end = await length(cancellationToken);
-                (IsEmpty, Problem) = (end == 0, null);
+                if (Read is not null)
+                    Slots = await ReadLatestAsync(Read, end, cancellationToken);
+                (IsEmpty, Problem) = (Read is null ? end == 0 : Slots.Count == 0, null);
                 changed();
-                await foreach (var slot in tail(Math.Max(0, end - keptMax), cancellationToken))
+                await foreach (var slot in tail(Read is null ? Math.Max(0, end - keptMax) : end, cancellationToken))
                     Add(slot, cancellationToken);
             }
             catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
@@ -69,8 +79,33 @@ public sealed class LogTail<T>(int keptMax, TimeProvider time, Action changed)
         }
     }
 
+    private async Task<List<LogSlot<T>>> ReadLatestAsync(
+        Func<long, long, CancellationToken, IAsyncEnumerable<LogSlot<T>>> read,
+        long end,
+        CancellationToken cancellationToken
+    )
+    {
+        List<LogSlot<T>> latest = [];
+        try
+        {
+            for (var count = keptMax; end > 0 && latest.Count < keptMax; (end, count) = (end - count, EarlierSlots))
+            {
+                var found = read(Math.Max(0, end - count), end, cancellationToken).TakeLast(keptMax - latest.Count);
+                latest.AddRange(await found.Reverse().ToListAsync(cancellationToken));
+            }
+        }
+        catch (Exception exception) when (latest.Count > 0 && exception is LogTrimmedException or JsonException)
+        {
+            // Earlier slots would only have filled the list.
+        }
+        return latest;
+    }
+
     private void Add(LogSlot<T> slot, CancellationToken cancellationToken)
     {
+        // After an outage, the latest slots come again.
+        if (Slots is [var newest, ..] && slot.Slot <= newest.Slot)
+            return;
         Slots = [slot, .. Slots.Take(keptMax - 1)];
         _ = ChangeSoonAsync(cancellationToken);
     }
