@@ -59,6 +59,23 @@ public sealed partial class OrderDeskPageTests(Browser browser)
         visitor.AssertQuiet();
     }
 
+    /// <summary>The second click comes when the first one has been answered, as on a fast machine.</summary>
+    [Fact]
+    public async Task A_double_click_places_one_order()
+    {
+        await using var visitor = await browser.VisitAsync();
+        var order = await PlaceAsync(visitor);
+        await visitor.Ask("Shipped").ClickAsync();
+        await Expect(visitor.State).ToHaveAttributeAsync("data-state", "Shipped");
+        await visitor.Page.Locator("[data-race]").HoverAsync();
+        await visitor.Page.Mouse.DownAsync(new() { ClickCount = 2 });
+        await visitor.Page.Mouse.UpAsync(new() { ClickCount = 2 });
+        // The server takes the clicks in order.
+        await visitor.Ask("Cancelled").ClickAsync();
+        await Expect(visitor.Told("Cancelled")).ToContainTextAsync("the order is");
+        Assert.Equal(order, new Uri(visitor.Page.Url).PathAndQuery);
+    }
+
     [Fact(Explicit = true)]
     public async Task A_hundred_races_end_without_a_disagreement()
     {

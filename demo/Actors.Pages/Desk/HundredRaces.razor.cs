@@ -34,6 +34,8 @@ public sealed partial class HundredRaces
 
     private async Task RunAsync()
     {
+        if (_run is not null)
+            return;
         using var run = _run = new CancellationTokenSource();
         (_tally, _notice) = (RaceTally.None, null);
         _ends.Clear();

@@ -171,6 +171,9 @@ public sealed partial class OrderDeskPage
 
     private async Task RaceAsync()
     {
+        // A second press can arrive before the browser has disabled the button.
+        if (_isRacing)
+            return;
         (_isRacing, _race, _refusal) = (true, null, null);
         try
         {
