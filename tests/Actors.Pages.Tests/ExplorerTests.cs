@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 using Actors.Explorer.Steps;
+using Actors.Explorer.Worlds;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -125,6 +126,30 @@ public sealed partial class ExplorerTests(Browser browser)
         await Expect(visitor.Verdict).ToHaveAttributeAsync("data-verdict", end.Kind.ToString());
         await Expect(visitor.Verdict).ToContainTextAsync(end.Text);
         visitor.AssertQuiet();
+    }
+
+    [Theory]
+    [InlineData(390)]
+    [InlineData(1280)]
+    public async Task A_long_diagram_shows_its_end_and_scrolls_to_its_beginning(int width)
+    {
+        await using var visitor = await browser.VisitAsync(width: width);
+        await visitor.OpenStepAsync(6, "forget", Schedule.Write(Ladder.Find(6)!.Find("forget").Report.Breaking!));
+        var frame = visitor.Page.Locator(".spacetime .scroll");
+        foreach (var end in new[] { frame.Locator(".crash"), frame.Locator(".decide").Last })
+            Assert.True(await IsInFrameAsync(end));
+        await frame.EvaluateAsync("frame => frame.scrollBy(0, -frame.scrollHeight)");
+        Assert.True(await IsInFrameAsync(frame.Locator(".mark").First));
+
+        static Task<bool> IsInFrameAsync(ILocator mark) =>
+            mark.EvaluateAsync<bool>(
+                """
+                mark => {
+                  const [own, frame] = [mark, mark.closest('.scroll')].map(each => each.getBoundingClientRect());
+                  return own.top >= frame.top && own.bottom <= frame.bottom;
+                }
+                """
+            );
     }
 
     [Fact]

@@ -56,15 +56,35 @@ public sealed class Coordinator : Algorithm
         && world.Messages.All(message => message.Payload is Ask);
 
     /// <inheritdoc/>
-    public override Verdict Hopeless(World world) =>
-        new(
-            VerdictKind.KnowledgeLost,
-            HasLostDecision(world)
-                ? "The answer is lost. The coordinator had decided for "
-                    + $"{((Memory)world.Nodes[_coordinator]).Forgotten}, and only it knew. To the other nodes this "
+    public override Verdict Hopeless(World world)
+    {
+        var (isGone, decided) = (world.Down[_coordinator], ((Memory)world.Nodes[_coordinator]).Forgotten);
+        if (HasLostDecision(world))
+            return new Verdict(
+                VerdictKind.KnowledgeLost,
+                $"The answer is lost. The coordinator had decided for {decided}, and only it knew. To the other nodes this "
                     + "looks the same as the opposite decision, or none at all."
-                : "The answer is lost. The coordinator is gone with everything it knew, and its callers wait in vain."
+            );
+        if (isGone && decided is null)
+            return new Verdict(
+                VerdictKind.KnowledgeLost,
+                "The coordinator is gone, and had not decided yet. To its callers this looks the same as a decision whose answers "
+                    + "are late, so they wait in vain."
+            );
+        var waiting = MayLearn(0) ? 1 : 0;
+        return new Verdict(
+            VerdictKind.Blocked,
+            $"{Lanes[waiting].Name} waits in vain: "
+                + (
+                    isGone
+                        ? $"the coordinator is gone. Only {Lanes[1 - waiting].Name} gets the answer, {decided}."
+                        : "the coordinator runs, but a message between the two was lost, and the rule does not ask twice."
+                )
         );
+
+        bool MayLearn(int caller) =>
+            world.Told[caller] is not null || world.Messages.Any(message => message.To == caller || (message.From == caller && !isGone));
+    }
 
     private sealed record Memory(string? Content, string? Forgotten) : LocalState
     {

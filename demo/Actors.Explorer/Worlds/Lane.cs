@@ -18,4 +18,7 @@ public enum LaneKind
 
     /// <summary>Memory that others read and write.</summary>
     Memory,
+
+    /// <summary>It takes no part in this world, so no outcome has to reach it.</summary>
+    Bystander,
 }

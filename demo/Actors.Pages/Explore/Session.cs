@@ -72,11 +72,18 @@ internal sealed class Session(Scenario scenario, IEnumerable<Move> moves)
     {
         var random = new Random(unchecked((Seed * 7919) + (Run.Moves.Count * 104_729)));
         var possible = Run.Now.Moves().ToArray();
-        var ordinary = possible.Where(move => move.Kind is MoveKind.Act or MoveKind.Deliver).ToArray();
-        // If only faults are left, the story is over. But a node that is down may still come back.
+        var ordinary = possible.Where(IsOrdinary).ToArray();
+        // If only faults are left, the story is over.
         if (ordinary.Length == 0)
-            possible = [.. possible.Where(move => move.Kind == MoveKind.Restart)];
-        var from = ordinary.Length > 0 && random.Next(FaultsAreRare) > 0 ? ordinary : possible;
-        return from.Length == 0 ? null : from[random.Next(from.Length)];
+            return null;
+        var from = random.Next(FaultsAreRare) > 0 ? ordinary : possible;
+        return from[random.Next(from.Length)];
     }
+
+    /// <summary>A node that acts while its messages can still arrive has timed out, which is as rare as a fault. Otherwise a proposer
+    /// would use up its rounds by overtaking itself.</summary>
+    private bool IsOrdinary(Move move) =>
+        move.Kind == MoveKind.Act
+            ? !Run.Now.Messages.Any(message => !Run.Now.Down[message.To] && (message.From == move.Target || message.To == move.Target))
+            : move.Kind is MoveKind.Deliver or MoveKind.Restart;
 }

@@ -86,6 +86,7 @@ public sealed class PaxosStepsTests
             run = run.Deliver(acceptor, "Cust.");
         Assert.Equal(Choice.Cancel, run.Now.Told[0]);
         Assert.Equal(6, run.Moves.Count);
+        Assert.Equal(VerdictKind.Fine, Play.Scenario(7, "alone").Judge(run).Kind);
     }
 
     [Fact]

@@ -57,6 +57,21 @@ public sealed class StepsTests
         Assert.Equal(run.Now.Nodes[..2].Select(node => node.Holds), other.Now.Nodes[..2].Select(node => node.Holds));
     }
 
+    [Theory]
+    [InlineData("d0d2x2", VerdictKind.Blocked, "Warehouse at n2 waits in vain: the coordinator is gone. Only Customer at n1 gets")]
+    [InlineData("d1x2", VerdictKind.Blocked, "Customer at n1 waits in vain: the coordinator is gone. Only Warehouse at n2 gets")]
+    [InlineData("d0d1l2x2", VerdictKind.Blocked, "Customer at n1 waits in vain: the coordinator is gone")]
+    [InlineData("l1", VerdictKind.Blocked, "Warehouse at n2 waits in vain: the coordinator runs, but a message")]
+    [InlineData("d0l2", VerdictKind.Blocked, "Customer at n1 waits in vain: the coordinator runs, but a message")]
+    [InlineData("x2", VerdictKind.KnowledgeLost, "The coordinator is gone, and had not decided yet")]
+    public void Only_an_answer_that_no_caller_can_get_is_called_lost(string moves, VerdictKind kind, string text)
+    {
+        var scenario = Play.Scenario(2, "crash");
+        var verdict = scenario.Judge(scenario.Replay(Schedule.Read(moves)));
+        Assert.Equal(kind, verdict.Kind);
+        Assert.StartsWith(text, verdict.Text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_coordinator_that_comes_back_empty_decides_again()
     {

@@ -33,7 +33,7 @@ internal sealed record ProposerNode(SmallProposer Proposer, string? Puzzle = nul
         : Puzzle is not null ? "cannot tell"
         : Proposer.Phase switch
         {
-            ProposerPhase.Idle => "waits",
+            ProposerPhase.Idle => Proposer.RoundsLeft > 0 ? "waits" : "does not ask",
             ProposerPhase.FastAccepting => "fast round",
             ProposerPhase.Preparing => $"prepares {Words.Of(Proposer.Ballot)}",
             ProposerPhase.Accepting => $"asks in {Words.Of(Proposer.Ballot)}",

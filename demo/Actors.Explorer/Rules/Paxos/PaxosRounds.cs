@@ -30,7 +30,8 @@ public sealed class PaxosRounds : Algorithm
         int recovering = Callers,
         bool forgetful = false,
         bool crashLate = false
-    ) =>
+    )
+    {
         (_quorums, _fast, _rounds, _proposing, _recovering, _forgetful, _crashLate) = (
             quorums,
             fast,
@@ -40,13 +41,15 @@ public sealed class PaxosRounds : Algorithm
             forgetful,
             crashLate
         );
+        Lanes =
+        [
+            .. CallerLanes.All.Select((lane, node) => node < proposing ? lane : lane with { Kind = LaneKind.Bystander }),
+            .. Enumerable.Range(1, Acceptors).Select(number => new Lane($"Acceptor {number}", $"a{number}", LaneKind.Voter, Alike: true)),
+        ];
+    }
 
     /// <inheritdoc/>
-    public override IReadOnlyList<Lane> Lanes { get; } =
-    [
-        .. CallerLanes.All,
-        .. Enumerable.Range(1, Acceptors).Select(acceptor => new Lane($"Acceptor {acceptor}", $"a{acceptor}", LaneKind.Voter, Alike: true)),
-    ];
+    public override IReadOnlyList<Lane> Lanes { get; }
 
     /// <inheritdoc/>
     public override bool IsOpenEnded => true;
