@@ -17,7 +17,7 @@ internal static class Assessor
         if (world.IsSettled)
             return new Verdict(
                 VerdictKind.Fine,
-                $"Decided: {world.Told.First(told => told is not null)}. Every caller knows it, and none believes anything else."
+                $"The outcome is {world.Told.First(told => told is not null)}. Every caller knows it, and none believes anything else."
             );
         return world.Told.All(told => told is null)
             ? world.Algorithm.Undecided(world)
