@@ -73,7 +73,8 @@ internal sealed class RegisterHost(
     public ILogger Logger { get; } = loggers.CreateLogger(LogCategories.Registers);
 
     /// <summary>Reads the pages of lists.</summary>
-    public QuorumRanges Ranges { get; } = new(options, grains, nodes, new(() => options.Value.ListBytesPerSecond, scheduler), time, observer);
+    public QuorumRanges Ranges { get; } =
+        new(options, grains, nodes, new(() => options.Value.ListBytesPerSecond, scheduler), time, observer);
 
     /// <inheritdoc cref="DiskReserve.AlmostFull"/>
     public string? AlmostFull => disk.AlmostFull;
