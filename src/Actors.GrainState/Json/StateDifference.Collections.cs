@@ -19,7 +19,7 @@ internal sealed partial class StateDifference
             : items.Select((item, index) => FindInItem(index, item, others[index], inside)).FirstOrDefault(each => each is not null);
         if (difference is not null || SkipsFields)
             return difference;
-        CheckComparer(shape.ComparerOf(written), other.ComparerOf(read), shape);
+        CheckComparer(written, read, shape, other);
         if (shape != other)
             return null;
         return shape.OwnFields.FirstOrDefault(field => ClassFields.IsPublic(field) && IsLost(field, written, read)) is { } lost

@@ -75,16 +75,19 @@ internal sealed partial class StateDifference
     }
 
     /// <summary>A collection without a comparer may get that of its initializer, as its class asks. The ordinal comparer finds the same
-    /// strings as the default, and only sorts them differently.</summary>
-    private void CheckComparer(object? written, object? read, CollectionShape shape, FieldInfo? field = null)
+    /// strings as the default, so its loss counts only if the items come back in another order.</summary>
+    private void CheckComparer(object items, object others, CollectionShape shape, CollectionShape other, FieldInfo? field = null)
     {
+        var (written, read) = (shape.ComparerOf(items), other.ComparerOf(others));
         // Each object may make a comparer of its own.
         if (Equals(written, read) || (written is not StringComparer && written?.GetType() == read?.GetType()))
             return;
         if (IsUsual(written) && IsUsual(read) && !shape.IsSorted)
             return;
         var loss = Note(LossKind.NoComparer, shape.Type, field);
-        if (!IsUsual(written) && (loss.Member is "" || OwnCode.Declares(loss.Class)))
+        var isLost =
+            !IsUsual(written) || (written is not null && shape.IsSorted && !KeysOf(items, shape).SequenceEqual(KeysOf(others, other)));
+        if (isLost && (loss.Member is "" || OwnCode.Declares(loss.Class)))
             (_avoidable ??= []).TryAdd(
                 loss,
                 (
@@ -94,6 +97,9 @@ internal sealed partial class StateDifference
             );
 
         static bool IsUsual(object? comparer) => comparer is null || comparer.Equals(StringComparer.Ordinal);
+
+        static IEnumerable<object?> KeysOf(object collection, CollectionShape shape) =>
+            shape.ItemsOf(collection).Select(item => shape is IDictionaryShape map ? map.Split(item).Key : item);
     }
 
     /// <summary>Whether the application has written the field, and has not told any serializer to ignore it.</summary>

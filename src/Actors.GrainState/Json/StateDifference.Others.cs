@@ -41,7 +41,7 @@ internal sealed partial class StateDifference
             if (ValueDifference.IsText(other.GetType()))
                 return FindInText(one, other, new(typeof(object)), field) is null;
             if (one is IEnumerable && shapes.Of(one) is CollectionShape items && shapes.Of(other) is CollectionShape others)
-                CheckComparer(items.ComparerOf(one), others.ComparerOf(other), items, field);
+                CheckComparer(one, other, items, others, field);
             return false;
         }
     }

@@ -37,6 +37,34 @@ public sealed class LostFieldTests : IDisposable
         await RefusedAsync(new Dictionary<string, (int, Wallet)> { ["a"] = (1, wallet) }, "_payments");
         await RefusedAsync(new Listening { Wallet = wallet }, "'Wallet._payments'");
         await RefusedAsync((Heir)new Heir().Pay(1), "_payments");
+        await RefusedAsync(new Dictionary<string, Wallet> { ["a"] = new(), ["b"] = wallet }, "_payments");
+    }
+
+    [Fact]
+    public async Task The_field_of_a_struct_or_a_record_is_refused_in_any_place()
+    {
+        await InAnyPlaceAsync(new Purse { Owner = "ada" }, new Purse { Owner = "ada" }.Pay());
+        await RefusedAsync(Hold<Purse?>(new Purse().Pay()), "_paid");
+        await InAnyPlaceAsync(new Receipt("ada"), new Receipt("ada").Pay());
+        await InAnyPlaceAsync(new Coupon("ada"), new Coupon("ada").Pay());
+        await InAnyPlaceAsync(new Refund("ada"), (Refund)new Refund("ada").Pay());
+
+        // An earlier write without a loss must not excuse the class.
+        async Task InAnyPlaceAsync<T>(T whole, T lossy)
+        {
+            await CheckAsync(value => value);
+            await CheckAsync(value => Hold(value));
+            await CheckAsync(value => new List<T> { whole, value });
+            await CheckAsync(value => Hold(new[] { whole, value }));
+            await CheckAsync(value => new HashSet<T> { value });
+            await CheckAsync(value => new Dictionary<string, T> { ["a"] = whole, ["b"] = value });
+
+            async Task CheckAsync<TState>(Func<T, TState> place)
+            {
+                await WriteAsync(_silo, place(whole), $"{Guid.NewGuid():N}");
+                await RefusedAsync(place(lossy), "_paid");
+            }
+        }
     }
 
     [Theory, InlineData("camelCase"), InlineData("compressed")]
@@ -107,8 +135,27 @@ public sealed class LostFieldTests : IDisposable
         await WriteAsync(_silo, new List<Caseless> { new() { "a" } });
         Assert.True((await ReadAsync<List<Caseless>>(_silo))[0].Contains("A"));
         Assert.Empty(_silos.Warnings);
-        await WriteAsync(_silo, Hold(new SortedSet<string>(["a", "B"], StringComparer.Ordinal)), "sorted");
+        await WriteAsync(_silo, Hold(new SortedSet<string>(["a", "b"], StringComparer.Ordinal)), "sorted");
         Assert.Contains("comparers. 'Value' of", Assert.Single(_silos.Warnings), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_sorted_collection_is_refused_once_it_would_come_back_in_another_order()
+    {
+        var ordinal = StringComparer.Ordinal;
+        await CheckAsync("'Set'", keys => new() { Set = new(keys, ordinal) });
+        await CheckAsync("'Map'", keys => new() { Map = new(keys.ToDictionary(key => key, _ => new int[1]), ordinal) });
+        await CheckAsync("'List'", keys => new() { List = new(keys.ToDictionary(key => key, _ => 1), ordinal) });
+
+        // With InvariantGlobalization, the culture's order is the ordinal one.
+        var plain = Hold(new SortedSet<string>(["a", "B"], ordinal));
+        await (plain.Value!.SequenceEqual(plain.Value!.Order()) ? WriteAsync(_silo, plain) : RefusedAsync(plain, "'Value'", "comparer"));
+
+        async Task CheckAsync(string member, Func<string[], Ranking> sort)
+        {
+            await WriteAsync(_silo, sort(["a", "b"]), member);
+            await RefusedAsync(sort(["a", "B"]), member, "comparer", "initializer");
+        }
     }
 
     public void Dispose() => _silos.Dispose();
@@ -134,6 +181,38 @@ public sealed class LostFieldTests : IDisposable
     }
 
     private sealed class Heir : Wallet;
+
+    private struct Purse
+    {
+        private int _paid;
+
+        public string? Owner { get; set; }
+
+        public readonly Purse Pay() => this with { _paid = _paid + 1 };
+    }
+
+    private record Receipt(string Owner)
+    {
+        private int _paid;
+
+        public Receipt Pay() => this with { _paid = _paid + 1 };
+    }
+
+    private sealed record Refund(string Owner) : Receipt(Owner);
+
+    private record struct Coupon(string Owner)
+    {
+        private int _paid;
+
+        public readonly Coupon Pay() => this with { _paid = _paid + 1 };
+    }
+
+    private sealed class Ranking
+    {
+        public SortedSet<string> Set { get; set; } = new(StringComparer.OrdinalIgnoreCase);
+        public SortedDictionary<string, int[]> Map { get; set; } = new(StringComparer.OrdinalIgnoreCase);
+        public SortedList<string, int> List { get; set; } = new(StringComparer.OrdinalIgnoreCase);
+    }
 
     private sealed class Listening
     {

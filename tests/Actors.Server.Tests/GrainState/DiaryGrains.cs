@@ -13,12 +13,13 @@ public interface IDiaryGrain : IGrainWithStringKey
     Task<TimeSpan> AddAsync(int events, string text);
 }
 
-/// <summary>An event. With one of the two texts, the storage refuses it until its diary has seen enough refusals.</summary>
+/// <summary>An event. With one of the three texts, the storage refuses it until its diary has seen enough refusals.</summary>
 [GenerateSerializer]
 public sealed class Entry
 {
     public const string TooLarge = "large",
-        Unwritable = "unwritable";
+        Unwritable = "unwritable",
+        Private = "private";
 
     [Id(0)]
     public string Text { get; set; } = "";
@@ -41,10 +42,16 @@ public sealed class Entry
 [GenerateSerializer]
 public sealed class Diary
 {
+    private bool _hasSecret;
+
     [Id(0)]
     public List<Entry> Entries { get; set; } = [];
 
-    public void Apply(Entry entry) => Entries.Add(entry);
+    public void Apply(Entry entry)
+    {
+        Entries.Add(entry);
+        _hasSecret = _hasSecret || (entry.Text == Entry.Private && Entry.Troubled.ContainsKey(entry.Id));
+    }
 }
 
 [LogConsistencyProvider(ProviderName = "LogStorage")]
@@ -58,7 +65,7 @@ internal class LogDiary : JournaledGrain<Diary, Entry>, IDiaryGrain
 
     public async Task<TimeSpan> AddAsync(int events, string text)
     {
-        if (text is Entry.TooLarge or Entry.Unwritable)
+        if (text is Entry.TooLarge or Entry.Unwritable or Entry.Private)
             Entry.Troubled[_id] = true;
         RaiseEvents(Enumerable.Range(0, events).Select(_ => new Entry { Text = text, Id = _id }));
         await ConfirmEvents();

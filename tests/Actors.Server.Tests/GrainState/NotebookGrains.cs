@@ -37,6 +37,25 @@ internal class TransactionalNotebook([TransactionalState("notebook")] ITransacti
 internal sealed class WrappedNotebook([TransactionalState("notebook", WrappingStorage.Name)] ITransactionalState<Notebook> notebook)
     : TransactionalNotebook(notebook);
 
+[GenerateSerializer]
+public sealed class Scribbles
+{
+    private string? _text;
+
+    [Id(0)]
+    public int Length { get; set; }
+
+    public void Add(string text) => Length = (_text += text).Length;
+}
+
+[Reentrant]
+internal sealed class ForgetfulNotebook([TransactionalState("notebook")] ITransactionalState<Scribbles> notebook) : Grain, INotebookGrain
+{
+    public Task SetAsync(string text) => notebook.PerformUpdate(state => state.Add(text));
+
+    public Task LoadAsync() => Task.CompletedTask;
+}
+
 internal sealed class PlainNotebook : Grain<Notebook>, INotebookGrain
 {
     public Task SetAsync(string text)

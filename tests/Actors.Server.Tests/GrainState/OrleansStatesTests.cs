@@ -119,6 +119,16 @@ public sealed class OrleansStatesTests(OrleansStatesTests.OneSilo silo) : IClass
     }
 
     [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_transaction_that_would_lose_a_private_field_fails_and_names_it()
+    {
+        var notebook = NotebookOf(typeof(ForgetfulNotebook), "private");
+
+        var failure = await Assert.ThrowsAnyAsync<OrleansTransactionException>(() => notebook.SetAsync("1"));
+
+        Assert.Contains("_text", $"{failure}", StringComparison.Ordinal);
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_log_of_more_than_1_MiB_is_stored_by_default_and_a_notice_names_its_grain()
     {
         var diary = DiaryOf(typeof(RoomyLog), "long");
@@ -136,6 +146,7 @@ public sealed class OrleansStatesTests(OrleansStatesTests.OneSilo silo) : IClass
     [InlineData(typeof(LogDiary), Entry.Unwritable)]
     [InlineData(typeof(StateDiary), Entry.TooLarge)]
     [InlineData(typeof(StateDiary), Entry.Unwritable)]
+    [InlineData(typeof(StateDiary), Entry.Private)]
     [InlineData(typeof(WrappedDiary), Entry.TooLarge)]
     [InlineData(typeof(CustomDiary), Entry.TooLarge)]
     public async Task A_JournaledGrain_repeats_a_refused_write_with_growing_pauses_until_it_is_stored(Type type, string trouble)
