@@ -61,6 +61,26 @@ public sealed class ScheduledSilosTests
     }
 
     [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_schedule_is_not_removed_while_another_silo_has_it()
+    {
+        await using var cluster = SiloCluster.Prepare();
+        await Task.WhenAll(cluster.Nodes.Select(node => cluster.StartWithAsync(node, silo => Add(silo, $"of-{node}"))));
+        var (schedules, token) = (cluster.Services("n1").GetRequiredService<ISchedules>(), TestContext.Current.CancellationToken);
+        var silos = cluster.Services("n1").GetRequiredService<KnownSilos>();
+        await Eventually.IsAsync("n1 knows all", () => Task.FromResult(silos.Current.Silos.Count == 3));
+        await Eventually.IsAsync("it is paused", () => schedules.PauseAsync("of-n3", token));
+
+        Assert.False(await schedules.RemoveAsync("of-n3", token));
+        Assert.True((await schedules.ListAsync(token)).Single(schedule => schedule.Name == "of-n3").Paused);
+
+        await cluster.StopAsync("n3");
+        await Eventually.IsAsync("it is removed", () => schedules.RemoveAsync("of-n3", token));
+
+        static void Add(ISiloBuilder silo, string name) =>
+            silo.Services.AddSingleton(new ConcurrentQueue<ScheduledAttempt>()).AddSchedule<Job>(name, "0 0 29 2 *");
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task One_silo_with_fewer_attempts_does_not_use_up_an_occurrence()
     {
         var begun = new ConcurrentQueue<ScheduledAttempt>();

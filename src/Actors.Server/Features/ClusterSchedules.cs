@@ -44,12 +44,7 @@ internal sealed class ClusterSchedules(IServiceProvider services, FeatureSilos s
         SteerAsync(id => BoardOf(id).ResumeAsync(name, cancellationToken), cancellationToken);
 
     public Task<bool> RemoveAsync(string name, CancellationToken cancellationToken = default) =>
-        SteerAsync(
-            async id =>
-                !(await silos.RunningAsync(FeatureKinds.Schedule, id, cancellationToken)).Contains(name)
-                && await BoardOf(id).RemoveAsync(name, cancellationToken),
-            cancellationToken
-        );
+        SteerAsync(id => BoardOf(id).RemoveAsync(name, cancellationToken), cancellationToken);
 
     public void Dispose() => _stores.CloseAfter(TimeSpan.Zero);
 

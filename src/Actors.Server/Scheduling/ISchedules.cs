@@ -41,8 +41,8 @@ public interface ISchedules
     /// <returns>False if the cluster knows no such schedule.</returns>
     Task<bool> ResumeAsync(string name, CancellationToken cancellationToken = default);
 
-    /// <summary>Removes a schedule that the application no longer has, with its history. If a node still has it, or gets it again, it
-    /// begins anew. What was due before never runs.</summary>
-    /// <returns>False if this application has the schedule, or if the cluster knows no such schedule.</returns>
+    /// <summary>Removes a schedule that the application no longer has, with its history. If a silo with the schedule starts later,
+    /// the schedule begins anew. What was due before never runs.</summary>
+    /// <returns>False if a running silo has the schedule, or if the cluster knows no such schedule.</returns>
     Task<bool> RemoveAsync(string name, CancellationToken cancellationToken = default);
 }

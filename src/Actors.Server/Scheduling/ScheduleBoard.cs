@@ -45,8 +45,11 @@ internal sealed class ScheduleBoard(IEnumerable<OwnSchedule> jobs, ScheduleStore
     public Task<bool> ResumeAsync(string name, CancellationToken cancellationToken = default) =>
         SteerAsync(CommandFor(name) with { Pause = false }, cancellationToken);
 
+    /// <summary>A silo that has the schedule would begin it anew, without its pause.</summary>
     public async Task<bool> RemoveAsync(string name, CancellationToken cancellationToken = default) =>
-        jobs.All(job => job.Name != name) && await store.AskAsync(CommandFor(name) with { Removes = true }, cancellationToken);
+        jobs.All(job => job.Name != name)
+        && !await store.IsDeclaredAsync(name, cancellationToken)
+        && await store.AskAsync(CommandFor(name) with { Removes = true }, cancellationToken);
 
     /// <summary>The nodes tell the cluster of a new schedule just after their start. A call that comes before waits for that.</summary>
     private async Task<bool> SteerAsync(ScheduleCommand command, CancellationToken cancellationToken)

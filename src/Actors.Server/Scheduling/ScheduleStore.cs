@@ -1,7 +1,9 @@
 using System.Text.Json.Serialization;
 using Actors.Log.Locks;
 using Actors.Log.Machines;
+using Actors.Protocol.Declarations;
 using Actors.Protocol.Scheduling;
+using Actors.Server.Declarations;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -32,6 +34,8 @@ internal sealed class ScheduleStore(
     {
         Json = new(ReflectedJson.Web) { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault },
     };
+
+    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(2);
 
     private readonly Lock _lock = new();
     private readonly CancellationTokenSource _closing = new();
@@ -139,6 +143,14 @@ internal sealed class ScheduleStore(
     /// <exception cref="RegisterException">No quorum answers in time.</exception>
     public Task<bool> AskAsync(ScheduleCommand command, CancellationToken cancellationToken) =>
         Machine.ExecuteAsync(command, cancellationToken);
+
+    /// <summary>Whether an active silo of the service is known to have a schedule.</summary>
+    public async Task<bool> IsDeclaredAsync(string name, CancellationToken cancellationToken) =>
+        services.GetService<DeclaredSilos>() is { } silos
+        && Array.Exists(await silos.AllAsync(AnswerTimeout, cancellationToken).ConfigureAwait(false), silo =>
+            silo.Declaration?.ServiceId == (ShownService ?? silos.Own.ServiceId)
+            && silo.Declaration.Find(FeatureKinds.Schedule, name) is not null
+        );
 
     public async ValueTask DisposeAsync()
     {
