@@ -67,7 +67,7 @@ internal sealed class ToolApp(Terminal terminal, TimeProvider time, Func<string,
             MoveCommand.Create(runner, program),
             SyncCommand.Create(runner, program),
             FormatCommands.Create(runner, program),
-            StateCommand(data),
+            StateCommand(data, program),
             UsageCommands.Usage(data),
             EraseCommand.Create(data, program),
             CompactCommand.Create(runner, program),
@@ -100,7 +100,7 @@ internal sealed class ToolApp(Terminal terminal, TimeProvider time, Func<string,
         return root;
     }
 
-    private static ToolCommand StateCommand(DataAccess data) =>
+    private static ToolCommand StateCommand(DataAccess data, OperatorProgram program) =>
         new(
             "state",
             "List, show, correct, export, import, rename and revert the state of grains.",
@@ -117,7 +117,7 @@ internal sealed class ToolApp(Terminal terminal, TimeProvider time, Func<string,
             StateChangeCommands.Clear(data),
             StateExportCommand.Create(data),
             StateImportCommand.Create(data),
-            StateRenameCommand.Create(data),
+            StateRenameCommand.Create(data, program),
             StateHistoryCommand.Create(data.Runner),
             StateRevertCommands.Revert(data),
             StateRevertCommands.Undo(data),

@@ -3,6 +3,7 @@ using System.Text;
 using Actors.Log.KeyValues;
 using Actors.Protocol.Register;
 using Actors.Server.Clustering;
+using Actors.Server.Data;
 using Actors.Server.Membership;
 using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
@@ -34,6 +35,19 @@ public sealed class JournalTests
         Assert.Equal(1, await Tally("n3").AddAsync(0) % 10);
 
         ITallyGrain Tally(string node) => cluster.Grains(node).GetGrain<ITallyGrain>("tally");
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task The_check_of_a_rename_counts_the_journals_of_the_old_type()
+    {
+        await using var cluster = await TestClusters.DeployAsync(AddJournals, silos: 1);
+        var storage = cluster.Services("n1").GetRequiredService<IJournalStorageProvider>();
+        foreach (var grain in (string[])["crate/7", "crate`1[[int]]/7", "crates/7"])
+            await AppendAsync(storage.CreateStorage(JournalId.FromGrainId(GrainId.Parse(grain))), "a");
+
+        var renamer = cluster.Services("n1").GetRequiredService<TypeRenamer>();
+
+        Assert.Equal(2, (await renamer.StepAsync(new("crate", "box"), after: null, isDryRun: true, Token)).Journals);
     }
 
     /// <summary>Otherwise the silo could open its shard twice, and run the copy without the jobs.</summary>

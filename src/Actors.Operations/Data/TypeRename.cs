@@ -74,6 +74,7 @@ internal sealed record TypeRename(string From, string To)
 /// <param name="Taken">A sentence for each state that stays, because the new type has another one.</param>
 /// <param name="Refused">A sentence for each state that stays for another reason.</param>
 /// <param name="Feeds">A sentence for each feed that the rename affects, in the first step of a dry run.</param>
+/// <param name="Journals">The journals of durable grains, which keep the old ids, in the first step of a dry run.</param>
 internal sealed record RenameStep(
     string? Next,
     int States = 0,
@@ -84,5 +85,6 @@ internal sealed record RenameStep(
     int Nameless = 0,
     IReadOnlyList<string>? Taken = null,
     IReadOnlyList<string>? Refused = null,
-    IReadOnlyList<string>? Feeds = null
+    IReadOnlyList<string>? Feeds = null,
+    int Journals = 0
 );

@@ -81,6 +81,16 @@ internal sealed class FeatureSilos(
     public async Task<IEnumerable<string>> ProvidersAsync(CancellationToken cancellationToken) =>
         ServiceScope.ProvidersIn((await ReadScopesAsync(cancellationToken)).Keys);
 
+    /// <summary>The maps that list the journals of each storage that any silo has ever declared.</summary>
+    /// <exception cref="RegisterException">There was no answer.</exception>
+    public async Task<IEnumerable<string>> JournalCatalogsAsync(CancellationToken cancellationToken) =>
+        from stored in await ReadScopesAsync(cancellationToken)
+        let storage = stored.Key.Split('\'', 2) is [_, [.. var name, _]] ? name : ""
+        let scope = ServiceScope.Of(Feature.Of(FeatureKinds.Journals, storage))!
+        where scope.Name == stored.Key
+        from serviceId in stored.Value
+        select $"{scope.Prefix}{serviceId}/{storage}";
+
     private async Task<IReadOnlyDictionary<string, IReadOnlyList<string>>> ReadScopesAsync(CancellationToken cancellationToken) =>
         (await roster.ChangeAsync(Task.FromResult, cancellationToken).WaitAsync(cancellationToken)).ServiceIds;
 }

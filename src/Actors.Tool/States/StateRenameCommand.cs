@@ -5,10 +5,9 @@ namespace Actors.Tool;
 
 internal static class StateRenameCommand
 {
-    private const string Stays =
-        "stays: Explicit subscriptions of streams, journals, reminders in another provider, and references within states keep the old ids.";
+    private const string Stays = "stays: References within states, and whatever another provider stores, keep the old ids.";
 
-    public static Command Create(DataAccess access)
+    public static Command Create(DataAccess access, OperatorProgram program)
     {
         var from = new Argument<string>("FROM") { Description = "The old grain type, as 'state types' shows it." };
         var to = new Argument<string>("TO") { Description = "The new grain type: basket for the class BasketGrain." };
@@ -26,10 +25,19 @@ internal static class StateRenameCommand
         {
             Description = "Also move states that an unfinished transaction needs. That transaction may then never end.",
         };
+        var ignoreSubscriptions = new Option<bool>(RenameLeftovers.IgnoreSubscriptions)
+        {
+            Description = "Rename although explicit subscriptions of streams keep the old ids. The new grains must subscribe again.",
+        };
+        var ignoreJournals = new Option<bool>(RenameLeftovers.IgnoreJournals)
+        {
+            Description = "Rename although the journals of durable grains keep the old ids. The new grains start without that data.",
+        };
         var command = new ToolCommand(
             "rename",
             "Move the states and reminders of a grain type to another type, after its class was renamed. All is checked first. Exit code "
-                + "1, and nothing is changed, if a silo has the old class, the new class cannot read a state, or a target state differs.",
+                + "1, and nothing is changed, if a silo has the old class, the new class cannot read a state, a target state differs, or "
+                + "the old type has subscriptions or journals.",
             "state rename cart basket --dry-run",
             "state rename cart basket",
             "state rename ledger book --state Bank.LedgerGrain=Bank.BookGrain"
@@ -42,6 +50,8 @@ internal static class StateRenameCommand
             options.KeepNewer,
             state,
             ignore,
+            ignoreSubscriptions,
+            ignoreJournals,
         };
         command.Advice =
             "Nothing is lost, but some states may be moved. Run the same command again: it continues with the remaining states.";
@@ -59,16 +69,22 @@ internal static class StateRenameCommand
             if (rename.Problem() is { } problem)
                 throw new UsageException(problem);
             var plan = await RunAsync(plan: null);
-            var refusal = RefusalOf(plan, keepsNewer, "Nothing was changed.");
-            if (plan.IsEmpty)
-                return AnswerOf(rename, plan, isDryRun, null)
+            var left = new RenameLeftovers(plan.Journals);
+            using (var cluster = program.Open(parsed))
+                await left.FindSubscriptionsAsync(cluster, rename, cancellationToken);
+            var refusal = RefusalOf(plan, keepsNewer, "Nothing was changed.")
+                ?? left.RefusalOf(parsed.GetValue(ignoreSubscriptions), parsed.GetValue(ignoreJournals));
+            if (plan.IsEmpty && refusal is null)
+                return AnswerOf(rename, plan, left, isDryRun, null)
                     .Noting($"empty: {await new StateSearch(data, cancellationToken).WhyEmptyAsync(rename.From)}");
             if (!access.Runner.AsJson(parsed))
                 plan.Feeds.ForEach(feed => access.Runner.Terminal.Error.WriteLine(VisibleText.InLine($"feed: {feed}")));
             if (refusal is not null || isDryRun)
-                return isDryRun ? AnswerOf(rename, plan, isDryRun: true, refusal) : Answer.Failure(ExitCode.Lost, "refused", refusal!);
+                return isDryRun
+                    ? AnswerOf(rename, plan, left, isDryRun: true, refusal)
+                    : Answer.Failure(ExitCode.Lost, "refused", refusal!);
             var made = await RunAsync(plan);
-            return AnswerOf(rename, made, isDryRun: false, RefusalOf(made, keepsNewer, "The others are moved."));
+            return AnswerOf(rename, made, left, isDryRun: false, RefusalOf(made, keepsNewer, "The others are moved."));
 
             async Task<Totals> RunAsync(Totals? plan)
             {
@@ -100,7 +116,7 @@ internal static class StateRenameCommand
                 + $"and --overwrite replaces that of the new type.{totals.Taken}"
         : null;
 
-    private static Answer AnswerOf(TypeRename rename, Totals totals, bool isDryRun, string? refusal)
+    private static Answer AnswerOf(TypeRename rename, Totals totals, RenameLeftovers left, bool isDryRun, string? refusal)
     {
         var answer = Answer.Line(
             refusal is null ? ExitCode.Done : ExitCode.Lost,
@@ -116,6 +132,8 @@ internal static class StateRenameCommand
                 totals.Fences,
                 totals.Overwritten,
                 Left = totals.Taken.Count + totals.Refused.Count,
+                SubscriptionsLeft = left.Subscriptions.Count,
+                JournalsLeft = left.Journals,
                 totals.Unchecked,
                 totals.Nameless,
                 totals.Feeds,
@@ -129,6 +147,8 @@ internal static class StateRenameCommand
             answer = answer.Noting($"refused: {refusal}");
         else if (totals.Taken.Count > 0)
             answer = answer.Noting($"left: {Amounts.Of(totals.Taken.Count, "state")} of the old type. Merge or clear them.{totals.Taken}");
+        if (refusal is null)
+            answer = left.Notes.Aggregate(answer, (all, line) => all.Noting(line));
         if (totals.Unchecked > 0)
             answer = answer.Noting(
                 $"unchecked: No silo knows the new class of {Amounts.Of(totals.Unchecked, "state")}. If it runs, check the type and the "
@@ -154,6 +174,8 @@ internal static class StateRenameCommand
 
         public long Nameless { get; private set; }
 
+        public long Journals { get; private set; }
+
         public required List<string> Feeds { get; init; }
 
         public ProblemSample Taken { get; } = new();
@@ -166,6 +188,7 @@ internal static class StateRenameCommand
         {
             (States, Overwritten, Unchecked) = (States + step.States, Overwritten + step.Overwritten, Unchecked + step.Unchecked);
             (Reminders, Fences, Nameless) = (Reminders + step.Reminders, Fences + step.Fences, Nameless + step.Nameless);
+            Journals += step.Journals;
             Feeds.AddRange(step.Feeds ?? []);
             foreach (var state in step.Taken ?? [])
                 Taken.Add(state);

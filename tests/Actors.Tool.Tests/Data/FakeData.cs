@@ -22,6 +22,8 @@ internal sealed class FakeData : ILiveData
 
     public int Writes { get; private set; }
 
+    public int Journals { get; set; }
+
     public int PageMax { get; set; } = 2;
 
     public int Nameless { get; set; }
@@ -124,8 +126,11 @@ internal sealed class FakeData : ILiveData
     public Task<StateChangeResult[]> RevertAsync(IReadOnlyList<StateChange> changes, bool isDryRun, CancellationToken cancellationToken) =>
         throw new NotSupportedException();
 
-    public Task<RenameStep> RenameAsync(TypeRename rename, string? after, bool isDryRun, CancellationToken cancellationToken) =>
-        throw new NotSupportedException();
+    public Task<RenameStep> RenameAsync(TypeRename rename, string? after, bool isDryRun, CancellationToken cancellationToken)
+    {
+        Writes += isDryRun ? 0 : 1;
+        return Task.FromResult(new RenameStep(null, States: 1, Journals: isDryRun ? Journals : 0));
+    }
 
     private static string KeyOf(GrainStateId id) => $"{id.Storage}/{id.State}/{id.Grain}";
 

@@ -39,6 +39,7 @@ internal sealed class StoredData(
         services.AddSingleton<StoredReminders>();
         services.AddSingleton<SubscriptionEditor>();
         services.AddSingleton<StoredSubscriptions>();
+        services.AddSingleton<StoredJournals>();
         services.AddSingleton<TypeRenamer>();
         services.AddSingleton<ClasslessStates>();
         services.AddSingleton<MissingClasses>();

@@ -26,6 +26,7 @@ internal sealed class TypeRenamer(
     GrainLogs logs,
     StateChanges changes,
     StoredReminders reminders,
+    StoredJournals journals,
     ActiveGrains active,
     DeclaredSilos silos,
     RenameEffects? feeds = null
@@ -58,6 +59,7 @@ internal sealed class TypeRenamer(
         return step with
         {
             Feeds = isDryRun && after is null && feeds is not null ? await feeds(rename, cancellationToken) : null,
+            Journals = isDryRun && after is null ? await journals.CountAsync(prefixes, cancellationToken) : 0,
             Next =
                 step.Next is not null ? $"{part}:{step.Next}"
                 : part + 1 < Kinds * prefixes.Length ? $"{part + 1}:"
