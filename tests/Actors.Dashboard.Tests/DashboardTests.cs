@@ -49,7 +49,8 @@ public sealed partial class DashboardTests(Application application)
         Assert.Single(page.All("data-silo=\"old\"(.*?)</section>")).Says("from release 0.9 on");
         Assert.Single(page.All("data-node=\"n1\"(.*?)</section>")).Says("5.2 MB").Lacks("p99");
         page.Says("The numbers lack old.").Lacks("Fast-round", "Suspected nodes");
-        (await _http.GetStringAsync(page.Link("Rounds"))).Says("Fast-round", "Suspected nodes");
+        // Until the next look, the page may still have the many nodes of an earlier test, which get no cards.
+        await UntilAsync(page.Link("Rounds"), "Fast-round", "Suspected nodes");
     }
 
     [Theory]
