@@ -133,7 +133,7 @@ public sealed class LostFieldTests : IDisposable
         await RefusedAsync(new SortedSet<int>([1, 2], Comparer<int>.Create((one, other) => other - one)), "The state", "comparer");
         await WriteAsync(_silo, Hold(new HashSet<string>(["a"], StringComparer.Ordinal)), "ordinal");
         await WriteAsync(_silo, new List<Caseless> { new() { "a" } });
-        Assert.True((await ReadAsync<List<Caseless>>(_silo))[0].Contains("A"));
+        Assert.Contains("A", (await ReadAsync<List<Caseless>>(_silo))[0]);
         Assert.Empty(_silos.Warnings);
         await WriteAsync(_silo, Hold(new SortedSet<string>(["a", "b"], StringComparer.Ordinal)), "sorted");
         Assert.Contains("comparers. 'Value' of", Assert.Single(_silos.Warnings), StringComparison.Ordinal);

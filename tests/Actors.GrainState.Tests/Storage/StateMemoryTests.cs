@@ -1,6 +1,5 @@
 using Actors.GrainState.Storage;
 using Microsoft.Extensions.Time.Testing;
-using Orleans.Storage;
 using static Actors.GrainState.Tests.StateSilos;
 
 namespace Actors.GrainState.Tests;

@@ -12,7 +12,7 @@ internal static class Samples
 {
     public record Line(string Sku, decimal Price);
 
-    public record Order(Guid Id, string? Customer, IReadOnlyList<Line> Lines, ImmutableDictionary<string, int> Stock, DayOfWeek? Day)
+    public sealed record Order(Guid Id, string? Customer, IReadOnlyList<Line> Lines, ImmutableDictionary<string, int> Stock, DayOfWeek? Day)
     {
         public decimal Total => Lines.Sum(line => line.Price);
     }

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using System.Diagnostics.CodeAnalysis;
 using Orleans.EventSourcing;
 using Orleans.EventSourcing.CustomStorage;
 using Orleans.Providers;
@@ -40,6 +41,7 @@ public sealed class Entry
 }
 
 [GenerateSerializer]
+[SuppressMessage("Usage", "ORLEANS0004", Justification = "The storage must refuse to lose the field.")]
 public sealed class Diary
 {
     private bool _hasSecret;

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Orleans.Concurrency;
 using Orleans.EventSourcing;
 using Orleans.Providers;
@@ -38,6 +39,7 @@ internal sealed class WrappedNotebook([TransactionalState("notebook", WrappingSt
     : TransactionalNotebook(notebook);
 
 [GenerateSerializer]
+[SuppressMessage("Usage", "ORLEANS0004", Justification = "The storage must refuse to lose the field.")]
 public sealed class Scribbles
 {
     private string? _text;
