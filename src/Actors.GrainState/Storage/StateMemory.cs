@@ -22,14 +22,14 @@ internal sealed class StateMemory(long memory, TimeSpan waitMax, TimeProvider ti
     /// not.</summary>
     private readonly ConcurrentDictionary<Type, bool> _repeats = new();
 
+    /// <summary>Whether a read of a version may have to wait.</summary>
+    public static bool IsLarge(StateVersion version) => BytesOf(version) > LargeAbove;
+
     /// <summary>Waits until a version may be loaded and decoded.</summary>
     /// <returns>Null for a small state.</returns>
     /// <exception cref="UnknownOutcomeException">The wait is over.</exception>
     public async ValueTask<IDisposable?> BorrowAsync(GrainStateId id, StateVersion version) =>
-        StateRecord.IsState(version.Record)
-        && StateRecord.PartsOf(version.Record.Value)?.Places.Length * StateRecord.PartBytesMax is > LargeAbove and var bytes
-            ? await _reads.BorrowAsync(bytes).ConfigureAwait(false) ?? throw MemoryShortage.Of(id)
-            : null;
+        IsLarge(version) ? await _reads.BorrowAsync(BytesOf(version)).ConfigureAwait(false) ?? throw MemoryShortage.Of(id) : null;
 
     /// <summary>Waits until a state may be written. Meanwhile only the hash of its bytes is kept, and then it is encoded again, on the
     /// caller's scheduler. So the write stores the state as it was at the call, or nothing.</summary>
@@ -67,6 +67,11 @@ internal sealed class StateMemory(long memory, TimeSpan waitMax, TimeProvider ti
             throw;
         }
     }
+
+    private static int BytesOf(StateVersion version) =>
+        StateRecord.IsState(version.Record) && StateRecord.PartsOf(version.Record.Value) is { } parts
+            ? parts.Places.Length * StateRecord.PartBytesMax
+            : 0;
 
     private static bool IsSame(ReadOnlyMemory<byte> bytes, byte[] hash) => SHA256.HashData(bytes.Span).AsSpan().SequenceEqual(hash);
 }

@@ -12,8 +12,8 @@ namespace Actors.GrainState.Storage;
 /// version's ETag. A write takes the slot behind the version that the activation has read. If another activation was there first, the write
 /// is refused. An earlier write of the same activation whose outcome is unknown does not cause a refusal.
 /// </summary>
-/// <remarks>Orleans makes one call at a time for each state object. An activation keeps its object for its life and does not share it. A
-/// write refuses an ETag that this storage has not issued, and a read uses it only as a hint.</remarks>
+/// <remarks>Calls on one state object overlap only in a reentrant grain (<see cref="WaitingCalls"/>). An activation keeps its object for
+/// its life and does not share it. A write refuses an ETag that this storage has not issued, and a read uses it only as a hint.</remarks>
 /// <param name="name">The name of the storage. Two storages never share a state.</param>
 /// <param name="logs">The logs of this silo's grains.</param>
 /// <param name="codec">Turns states into bytes, and back.</param>
@@ -33,6 +33,8 @@ internal sealed class WriteOnceGrainStorage(
     private readonly CarriedStates _carried = new(codec, silos);
     private readonly StateKinds _kinds = new();
     private readonly OpenWrites _open = new();
+    private readonly WaitingCalls _waitingReads = new(),
+        _waitingWrites = new();
     private readonly FailedWrites _failed = new(logs.Time);
     private readonly ConcurrentDictionary<(GrainType, string State), Type> _classes = new();
 
@@ -66,10 +68,13 @@ internal sealed class WriteOnceGrainStorage(
             var id = new GrainStateId(grainId, stateName, name);
             var latest = await log.FindAsync(StateETag.VersionOf(grainState.ETag) ?? 0).ConfigureAwait(false);
             latest = await PrepareLogAsync(grainId, log, latest, plan).ConfigureAwait(false);
+            // Before the wait begins: this is not the grain's scheduler, so the grain may make another call at any moment.
+            var ticket = StateMemory.IsLarge(latest) ? _waitingReads.Enter(grainState) : null;
             using var loan = await BorrowAsync(id, latest).ConfigureAwait(false);
             (latest, var state) = await LoadAsync(id, log, latest).ConfigureAwait(false);
             if (plan.Fence is { } fence)
                 await fence.RequireCurrentAsync().ConfigureAwait(false);
+            _waitingReads.RequireValid(id, grainState, ticket);
             // Later writes build on what was read now.
             var position = log.PositionAt(latest, latest.ETag);
             if (state is { } bytes)
@@ -85,6 +90,7 @@ internal sealed class WriteOnceGrainStorage(
             }
             else
                 Forget(grainState);
+            _waitingWrites.Overtake(grainState);
             _positions.AddOrUpdate(grainState, position);
         }
     }
@@ -93,12 +99,18 @@ internal sealed class WriteOnceGrainStorage(
     public async Task WriteStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
     {
         var (caller, isEncoded) = (callers?.GrainContext, false);
+        OvertakeAll(grainState);
         try
         {
             var hasOpenTransaction = HasOpenTransaction(stateName, grainId, grainState.State, caller);
+            var encoding = EncodeAsync(new(grainId, stateName, name), grainState);
+            var ticket = encoding.IsCompleted ? null : _waitingWrites.Enter(grainState);
             // What follows needs the grain's scheduler.
-            var state = await EncodeAsync(new(grainId, stateName, name), grainState).ConfigureAwait(true);
-            using var loan = Memory is null ? null : await Memory.BorrowAsync(state).ConfigureAwait(true);
+            var state = await encoding.ConfigureAwait(true);
+            var borrowing = Memory?.BorrowAsync(state) ?? default;
+            ticket ??= borrowing.IsCompleted ? null : _waitingWrites.Enter(grainState);
+            using var loan = await borrowing.ConfigureAwait(true);
+            _waitingWrites.RequireValid(state.Id, grainState, ticket);
             isEncoded = true;
             var log = LogOf(stateName, grainId, grainState);
             log.TrimAtEndOf(caller);
@@ -114,6 +126,8 @@ internal sealed class WriteOnceGrainStorage(
                 position.Form = codec.Form;
                 await log.WriteAsync(position, state.Bytes, hasOpenTransaction).ConfigureAwait(false);
                 _carried.OnWritten(state, position.ETag!);
+                // A write that waits now is a later one, and may build on this version.
+                _waitingReads.Overtake(grainState);
                 (grainState.ETag, grainState.RecordExists) = (position.ETag, true);
             }
         }
@@ -137,6 +151,7 @@ internal sealed class WriteOnceGrainStorage(
     public async Task ClearStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
     {
         var (log, caller) = (LogOf(stateName, grainId, grainState), callers?.GrainContext);
+        OvertakeAll(grainState);
         try
         {
             await AdmitAsync(grainId, log, 0, WritePriority(stateName, grainId, grainState, caller), ClearAsync).ConfigureAwait(false);
@@ -147,6 +162,7 @@ internal sealed class WriteOnceGrainStorage(
             throw;
         }
         codec.Problems.OnWritten(new(grainId, stateName, name));
+        OvertakeAll(grainState);
         Forget(grainState);
 
         async Task ClearAsync()
@@ -345,6 +361,12 @@ internal sealed class WriteOnceGrainStorage(
         var position = log.PositionAt(version, etag);
         _positions.AddOrUpdate(grainState, position);
         return position;
+    }
+
+    private void OvertakeAll(object grainState)
+    {
+        _waitingReads.Overtake(grainState);
+        _waitingWrites.Overtake(grainState);
     }
 
     private void Forget<T>(IGrainState<T> grainState) =>

@@ -86,6 +86,19 @@ public sealed class CarriedMemberTests : IDisposable
     }
 
     [Fact]
+    public async Task A_write_that_waits_for_the_membership_does_not_undo_a_later_clear()
+    {
+        await WriteAsync(Silo, new New { Limit = 5 });
+        var (old, membership) = (await OpenAsync<Old>(), new TaskCompletionSource());
+        (_silos.Others.Differ, _silos.Others.Membership) = (false, membership.Task);
+        var write = SaveAsync(old, new() { Total = 1 });
+        await Silo.ClearStateAsync("state", CartStorage.Grain, old);
+        membership.SetResult();
+        await Assert.ThrowsAsync<UnknownOutcomeException>(() => write);
+        Assert.False((await OpenAsync<Old>()).RecordExists);
+    }
+
+    [Fact]
     public async Task A_state_without_unknown_members_asks_nothing()
     {
         await WriteAsync(Silo, new Old());

@@ -237,11 +237,18 @@ internal sealed class StateSilos : IDisposable
         /// <summary>Whether the silos have yet to hear of the silo that differs.</summary>
         public bool IsUnheard { get; set; }
 
+        /// <summary>The read of the membership.</summary>
+        public Task Membership { get; set; } = Task.CompletedTask;
+
         public int Questions { get; private set; }
 
         public bool MayDiffer(GrainType grain, IEnumerable<Type>? classes) => ++Questions > 0 && Differ && !IsUnheard;
 
-        public Task<bool> MayDifferAsync(GrainType grain, IEnumerable<Type> classes) => Task.FromResult(++Questions > 0 && Differ);
+        public async Task<bool> MayDifferAsync(GrainType grain, IEnumerable<Type> classes)
+        {
+            await Membership;
+            return ++Questions > 0 && Differ;
+        }
     }
 
     /// <summary>Orleans' accessor brings the whole runtime, whose catalog collects all garbage of the process.</summary>

@@ -12,7 +12,7 @@ public sealed class StateMemoryTests
     private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(23);
     private static readonly GrainStateId Id = new(CartStorage.Grain, "state", "registers");
 
-    private readonly FakeTimeProvider _time = new();
+    private readonly WatchedTime _time = new();
     private readonly StateMemory _memory;
     private readonly CartStorage _carts;
     private readonly WriteOnceGrainStorage _storage;
@@ -89,6 +89,40 @@ public sealed class StateMemoryTests
     }
 
     [Theory]
+    [InlineData("write", true)]
+    [InlineData("clear", true)]
+    [InlineData("read", true)]
+    [InlineData("write", false)]
+    [InlineData("clear", false)]
+    public async Task A_waiting_write_does_not_undo_a_later_call(string call, bool exists)
+    {
+        var large = _state.State;
+        _state.State = new() { Value = "first" };
+        if (exists)
+            await SaveAsync(_state);
+        _state.State = large;
+        var other = await OccupyAsync();
+        var write = SaveAsync(_state);
+        await CallAsync(call);
+        other.Dispose();
+        await RequireOvertakenAsync(write);
+    }
+
+    [Theory]
+    [InlineData("write")]
+    [InlineData("clear")]
+    public async Task A_waiting_read_does_not_undo_a_later_call(string call)
+    {
+        await SaveAsync(_state);
+        var other = await _memory.BorrowAsync(Id, await _carts.Logs.StateOf(Id).FindAsync(0));
+        var read = CallAsync("read");
+        await _time.HasTimer.Task;
+        await CallAsync(call);
+        other!.Dispose();
+        await RequireOvertakenAsync(read);
+    }
+
+    [Theory]
     [InlineData("default")]
     [InlineData("nulls")]
     [InlineData("no ids")]
@@ -114,11 +148,45 @@ public sealed class StateMemoryTests
         Assert.Contains("short of memory", failure.Message, StringComparison.Ordinal);
     }
 
+    private async Task RequireOvertakenAsync(Task call)
+    {
+        var (state, etag) = (_state.State, _state.ETag);
+        var failure = await Assert.ThrowsAsync<UnknownOutcomeException>(() => call);
+        Assert.Contains("another call", failure.Message, StringComparison.Ordinal);
+        Assert.Equal((state, etag), (_state.State, _state.ETag));
+        var stored = new GrainState<Text>();
+        await _storage.ReadStateAsync(Id.State, Id.Grain, stored);
+        Assert.Equal((state!.Value, etag), (stored.State!.Value, stored.ETag));
+        await SaveAsync(_state);
+    }
+
+    private Task CallAsync(string call)
+    {
+        if (call == "read")
+            return _storage.ReadStateAsync(Id.State, Id.Grain, _state);
+        if (call == "clear")
+            return _storage.ClearStateAsync(Id.State, Id.Grain, _state);
+        _state.State = new() { Value = "later" };
+        return SaveAsync(_state);
+    }
+
     private EncodedState<Text> Encoded() => new(_carts.Codec("registers", 16 * MiB), Id, new() { Value = new('y', 2 * MiB) }, null);
 
     private async Task<IDisposable> OccupyAsync() => (await _memory.BorrowAsync(Encoded()))!;
 
     private Task SaveAsync<T>(GrainState<T> state) => _storage.WriteStateAsync(Id.State, Id.Grain, state);
+
+    /// <summary>Tells when a call has begun to wait.</summary>
+    private sealed class WatchedTime : FakeTimeProvider
+    {
+        public TaskCompletionSource HasTimer { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            HasTimer.TrySetResult();
+            return base.CreateTimer(callback, state, dueTime, period);
+        }
+    }
 
     internal sealed class Text
     {
