@@ -57,9 +57,13 @@ internal static class ClassFields
                             is JsonIgnoreCondition.Always
                                 or JsonIgnoreCondition.WhenWriting
                                 or JsonIgnoreCondition.WhenReading
-                        : attribute is NonSerializedAttribute || attribute.GetType().Name.Contains("Ignore", StringComparison.Ordinal)
+                        : attribute is NonSerializedAttribute || IsIgnoring(attribute.GetType().Name)
                 )
         );
+
+    /// <summary>An attribute such as <c>[BsonIgnoreIfNull]</c> leaves out no data.</summary>
+    private static bool IsIgnoring(string attribute) =>
+        attribute.Contains("Ignore", StringComparison.Ordinal) && !attribute.Contains("IgnoreIf", StringComparison.Ordinal);
 
     /// <summary>Whether a field is named after a property, as <c>_lines</c> after <c>Lines</c>.</summary>
     public static bool IsBehind(string field, string property) =>

@@ -28,6 +28,24 @@ internal static class JsonContracts
     /// <summary>Whether a reader gives a member its stored value.</summary>
     public static bool IsRead(this JsonPropertyInfo member) => member.Set is not null || member.AssociatedParameter is not null;
 
+    /// <summary>Whether a member is a <c>new</c> property of a subclass, and so does not store the field of its name.</summary>
+    public static bool Hides(this JsonPropertyInfo member, FieldInfo field) =>
+        member.AttributeProvider is PropertyInfo { GetMethod: { } getter }
+        && getter.DeclaringType != field.DeclaringType
+        && ClassFields.PropertyOf(field) is not null
+        && getter.GetBaseDefinition().DeclaringType!.IsSubclassOf(field.DeclaringType!);
+
+    /// <summary>Whether a member names a converter of the application. For a nullable value, a built-in one wraps it.</summary>
+    public static bool HasConverter(this JsonPropertyInfo member) =>
+        member.CustomConverter is { } converter
+        && (
+            !converter.IsBuiltIn()
+            || (
+                (member.AttributeProvider as MemberInfo)?.GetCustomAttribute<JsonConverterAttribute>() is { } named
+                && (named.ConverterType ?? named.GetType()).Assembly != typeof(JsonConverter).Assembly
+            )
+        );
+
     /// <summary>Whether code of the application runs with the stored values, and so may set any field.</summary>
     public static bool MayRebuild(this JsonTypeInfo contract) =>
         contract.OnDeserialized is not null
@@ -49,6 +67,8 @@ internal static class JsonContracts
     {
         var cause = (member?.AttributeProvider as PropertyInfo, field.IsPublic) switch
         {
+            ({ } other, _) when member!.Hides(field) =>
+                $"of {field.DeclaringType!.Name} is hidden by that of {other.DeclaringType!.Name}. Rename one of them",
             ({ SetMethod: not null }, _) => "has no public setter. Mark it with [JsonInclude]",
             (not null, _) => "has no setter. Give it an init accessor, or a parameter of the constructor",
             (null, true) => "is a field that the JSON leaves out. Make it a property, or mark it with [JsonInclude]",

@@ -56,7 +56,8 @@ internal sealed class JsonForm
             member.IsRequired = false;
             if (member.AssociatedParameter is not null)
                 continue;
-            if (ClassFields.IsTool(field) || ClassFields.IsIgnoredByAny(field))
+            // F# makes the field behind a mutable member of a record public.
+            if (ClassFields.IsTool(field) || ClassFields.IsIgnoredByAny(field) || field.Name.EndsWith('@'))
                 contract.Properties.Remove(member);
             else
                 member.Set ??= field.SetValue;

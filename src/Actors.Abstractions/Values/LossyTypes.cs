@@ -25,7 +25,7 @@ internal sealed class LossyTypes(JsonSerializerOptions options)
             { } derived
         )
             return derived;
-        if (contract.Kind is not JsonTypeInfoKind.Object || (type.IsAbstract && contract.PolymorphismOptions is not null))
+        if (contract.Kind is not JsonTypeInfoKind.Object || (contract.CreateObject is null && IsOnlyBase(contract)))
             return null;
         if (type.IsAbstract)
             return new("", $"is a {type}, which is abstract. Declare a class, or mark {type.Name} with [JsonDerivedType].");
@@ -40,8 +40,11 @@ internal sealed class LossyTypes(JsonSerializerOptions options)
             .Where(member => member.AttributeProvider is not FieldInfo field || Varies(field))
             .Select(member => Find(member.PropertyType)?.Inside($".{(member.AttributeProvider as MemberInfo)?.Name}"))
             .FirstOrDefault(each => each is not null)
-            ?? (contract.MayRebuild() ? null : FindUnread(contract));
+            ?? (contract.MayRebuild() || RecordConstructors.MayCompute(contract) ? null : FindUnread(contract));
     }
+
+    private static bool IsOnlyBase(JsonTypeInfo contract) =>
+        contract.PolymorphismOptions is not null && (contract.Type.IsAbstract || contract.Type.GetConstructors() is []);
 
     private static Difference? FindUnread(JsonTypeInfo contract) =>
         Array.Find(ClassFields.WithData(contract.Type), field => contract.MemberOf(field)?.IsRead() is not true && Varies(field))
@@ -49,9 +52,11 @@ internal sealed class LossyTypes(JsonSerializerOptions options)
             ? JsonContracts.Unread(lost, contract.MemberOf(lost))
             : null;
 
-    /// <summary>A read-only field may be a constant, unless it is a collection to fill. A nullable private field may be a cache.</summary>
+    /// <summary>A read-only field may be a constant, unless it is a collection to fill. A nullable private field may be a cache, and
+    /// so may the <c>field</c> of a property that has no setter.</summary>
     private static bool Varies(FieldInfo field) =>
         field.IsInitOnly
             ? field.FieldType.IsAssignableTo(typeof(IEnumerable)) && field.FieldType.GetMethod("Clear")?.ReturnType == typeof(void)
-            : ClassFields.IsPublic(field) || new NullabilityInfoContext().Create(field).ReadState is NullabilityState.NotNull;
+            : ClassFields.PropertyOf(field) is not { SetMethod: null }
+                && (ClassFields.IsPublic(field) || new NullabilityInfoContext().Create(field).ReadState is NullabilityState.NotNull);
 }

@@ -56,6 +56,8 @@ internal sealed class PlainTypes(JsonSerializerOptions options)
             return true;
         if (options.ReferenceHandler is not null || options.ContractOf(type) is not { } contract || !contract.Converter.IsBuiltIn())
             return false;
+        if (IsOneWay(options.NumberHandling) || IsOneWay(contract.NumberHandling))
+            return false;
         if (Nullable.GetUnderlyingType(type) is { } value)
             return Has(value);
         var generic = type.IsGenericType ? type.GetGenericTypeDefinition() : null;
@@ -69,6 +71,10 @@ internal sealed class PlainTypes(JsonSerializerOptions options)
     }
 
     private static bool IsScalar(Type type) => type.IsPrimitive || type.IsEnum || Scalars.Contains(type);
+
+    /// <summary>Whether numbers are written as text, which the reader refuses.</summary>
+    private static bool IsOneWay(JsonNumberHandling? numbers) =>
+        (numbers & (JsonNumberHandling.WriteAsString | JsonNumberHandling.AllowReadingFromString)) is JsonNumberHandling.WriteAsString;
 
     private bool IsPlainObject(JsonTypeInfo contract) =>
         contract is { PolymorphismOptions: null, OnDeserializing: null, OnDeserialized: null }
@@ -93,12 +99,13 @@ internal sealed class PlainTypes(JsonSerializerOptions options)
         contract.MemberOf(field) is { AttributeProvider: MemberInfo info, IsExtensionData: false, ObjectCreationHandling: null } member
         && member.IsRead()
         && member.CustomConverter?.IsBuiltIn() is not false
+        && !IsOneWay(member.NumberHandling)
         && ClassFields.IsAutomatic(info)
         && ClassFields.FieldOf(info)!.HasSameMetadataDefinitionAs(field)
-        // A default that is left out comes back as the member's initializer.
+        // A default that is left out comes back as the member's initializer, or is missed by the reader.
         && (
             (member.ShouldSerialize is null && options.DefaultIgnoreCondition is JsonIgnoreCondition.Never)
-            || member.AssociatedParameter is { DefaultValue: null }
+            || member is { IsRequired: false, AssociatedParameter: { DefaultValue: null } }
         )
         && Has(field.FieldType);
 

@@ -12,11 +12,17 @@ namespace Actors.Values;
 /// <param name="options">The options with which the value was written.</param>
 internal sealed partial class ValueDifference(JsonSerializerOptions options)
 {
-    private const string KeepIt = "Its initializer, setter or constructor must not change what is read.";
+    private const string KeepIt = "Its initializer, setter, constructor or JSON options must not change what is read.";
     private const string Changed = $"would come back with another value. {KeepIt}";
 
     /// <summary>The objects that are being compared, and meanwhile count as equal: a private field may lead back to its owner.</summary>
     private readonly HashSet<Pair> _open = [];
+
+    /// <summary>The pairs that were found equal, in that order, once a cycle or a shared object is possible. They stay open: a graph has
+    /// far more paths than objects.</summary>
+    private readonly Stack<Pair> _equal = [];
+
+    private bool _isGraph = options.ReferenceHandler is not null;
 
     /// <summary>Whether a converter of the application defines what is kept of a value, as when it rounds a time. Default: true.</summary>
     public bool TrustsConverters { get; init; } = true;
@@ -27,6 +33,10 @@ internal sealed partial class ValueDifference(JsonSerializerOptions options)
     /// <summary>The first difference, with its member and its fix; null if there is none. Values stay out of the text, which goes to
     /// logs.</summary>
     public Difference? Find(object? written, object? read) => Find(written, read, field: null, isRead: true);
+
+    /// <inheritdoc cref="Find(object, object)"/>
+    public Difference? Find(Type declared, object? written, object? read) =>
+        IsConverted(declared, written, read) ? null : Find(written, read);
 
     /// <summary>Whether the JSON of a value tells all of it, and its fields do not.</summary>
     public static bool IsText(Type type) =>
@@ -51,17 +61,31 @@ internal sealed partial class ValueDifference(JsonSerializerOptions options)
             return null;
         if (IsText(type) && IsText(read.GetType()))
             return JsonElement.DeepEquals(ElementOf(written), ElementOf(read)) ? null : new("", Changed);
-        if (!type.IsValueType && !_open.Add(new(written, read)))
+        var (pair, known) = (new Pair(written, read), _equal.Count);
+        if (!type.IsValueType && !_open.Add(pair))
+        {
+            _isGraph = true;
             return null;
+        }
         RuntimeHelpers.EnsureSufficientExecutionStack();
         var difference =
             written is IEnumerable items and not string && read is IEnumerable others and not (string or JsonNode)
                 ? FindInItems(items, others, field, isRead) ?? (type == read.GetType() ? FindInObject(written, read, isRead) : null)
             : type == read.GetType() ? FindInObject(written, read, isRead)
             : new("", $"is a {type}, and would come back as a {read.GetType()}. {FixOf(type, read.GetType())}");
-        _open.Remove(new(written, read));
+        // What was found equal below may rest on this pair.
+        while (difference is not null && _equal.Count > known)
+            _open.Remove(_equal.Pop());
+        if (difference is null && _isGraph && !type.IsValueType)
+            _equal.Push(pair);
+        else
+            _open.Remove(pair);
         return difference;
     }
+
+    /// <summary>The converter of a declared type also writes the values of its subclasses, which have no converter of their own.</summary>
+    private bool IsConverted(Type? declared, object? written, object? read) =>
+        TrustsConverters && declared is not null && written is not null && read is not null && options.HasConverter(declared);
 
     private Difference? FindInObject(object written, object read, bool isRead)
     {
@@ -75,9 +99,11 @@ internal sealed partial class ValueDifference(JsonSerializerOptions options)
             var member = contract?.MemberOf(field);
             if (field.FieldType.IsPointer || (isRead && TrustsConverters && IsLeftToApplication(contract, field, member)))
                 continue;
-            var isSet = member?.IsRead() is true;
+            var isSet = member?.IsRead() is true && !member.Hides(field);
             // What a stored property shows counts, since its getter may turn null into empty.
             var (one, other) = isSet ? (Peek(member!, written), Peek(member!, read)) : (field.GetValue(written), field.GetValue(read));
+            if (isRead && isSet && IsConverted(member!.PropertyType, one, other))
+                continue;
             if (Find(one, other, field, isRead && isSet) is not { } difference)
                 continue;
             if (isSet)
@@ -88,14 +114,30 @@ internal sealed partial class ValueDifference(JsonSerializerOptions options)
             return written is IEnumerable
                 ? new($".{ClassFields.NameOf(lost)}", "belongs to a collection, of which only the items are stored. Keep it beside them.")
                 : JsonContracts.Unread(lost, contract?.MemberOf(lost));
-        return written is Exception && written.ToString() != read.ToString() ? new("", OfFramework(type, isRead)) : null;
+        if (written is Exception && written.ToString() != read.ToString())
+            return new("", OfFramework(type, isRead));
+        return isRead && contract is not null ? FindInLazy(written, read, contract) : null;
+    }
+
+    /// <summary>A <see cref="Lazy{T}"/> computes itself, unless a reader replaces it.</summary>
+    private Difference? FindInLazy(object written, object read, JsonTypeInfo contract)
+    {
+        foreach (var member in contract.Properties)
+            if (
+                member.PropertyType.Name == typeof(Lazy<>).Name
+                && member.IsRead()
+                && !member.HasConverter()
+                && Find(Peek(member, written), Peek(member, read)) is { } difference
+            )
+                return difference.Inside($".{(member.AttributeProvider as MemberInfo)?.Name}");
+        return null;
     }
 
     /// <summary>Whether a converter stores a field, or a modifier of the contract has removed its public property.</summary>
     private static bool IsLeftToApplication(JsonTypeInfo? contract, FieldInfo field, JsonPropertyInfo? member) =>
         member is null
             ? contract?.Kind is JsonTypeInfoKind.Object && ClassFields.PropertyOf(field)?.GetMethod?.IsPublic is true
-            : member.IsRead() && member.CustomConverter?.IsBuiltIn() is false;
+            : member.IsRead() && member.HasConverter();
 
     /// <summary>The first of some unequal fields that is no cache. The writer has asked each property, which may have filled one, and
     /// the code that a read runs may fill another.</summary>
@@ -140,9 +182,9 @@ internal sealed partial class ValueDifference(JsonSerializerOptions options)
             : Changed;
 
     private static string FixOf(Type written, Type read) =>
-        written.IsSubclassOf(read)
-            ? $"Mark {read.Name} with [JsonDerivedType(typeof({written.Name}), \"{written.Name}\")]."
-            : "Declare its type instead of object. For JSON of any shape, use a JsonElement.";
+        written.IsSubclassOf(read) && ClassFields.IsOfFramework(read) ? "Use another type, or give it a [JsonConverter]."
+        : written.IsSubclassOf(read) ? $"Mark {read.Name} with [JsonDerivedType(typeof({written.Name}), \"{written.Name}\")]."
+        : "Declare its type instead of object. For JSON of any shape, use a JsonElement.";
 
     /// <summary>JSON has one null.</summary>
     private static object? OrNull(object? value) =>

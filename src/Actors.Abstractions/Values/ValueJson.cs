@@ -68,7 +68,10 @@ internal sealed class ValueJson<T>
             {
                 var (json, needsCheck) = form.Write(value, write);
                 isWritten = true;
-                if (!needsCheck || new ValueDifference(form.Options).Find(value, read(json, Widest.Options)) is not { } difference)
+                if (
+                    !needsCheck
+                    || new ValueDifference(form.Options).Find(typeof(T), value, read(json, Widest.Options)) is not { } difference
+                )
                     return (json, form);
                 if (form == Widest || loss.Text is null)
                     loss = ($"{difference}", null);
