@@ -18,6 +18,9 @@ internal static class ErasureOperations
     /// <summary>The names of the locks of the default lock service that are held, or are still in its log.</summary>
     public static readonly Operation<Nothing, string[]> ListLocks = new("GET grains/locks") { Failures = FailureStyle.Data };
 
+    /// <summary>The names of the logs, without those that belong to one grain or journal.</summary>
+    public static readonly Operation<Page, LogNamePage> ListLogs = new("GET grains/logs") { Failures = FailureStyle.Data };
+
     /// <summary>The result is whether the stream's list is gone.</summary>
     public static readonly Operation<Subscriber, bool> Unsubscribe = new("POST grains/unsubscribe")
     {
@@ -46,6 +49,10 @@ internal static class ErasureOperations
 
     public sealed record Activation(string Grain);
 }
+
+/// <summary>A part of the names of logs.</summary>
+/// <param name="Next">The token for the next page; null if this is the last one.</param>
+internal sealed record LogNamePage(IReadOnlyList<string> Names, string? Next);
 
 /// <summary>A part of the stored lists of subscriptions.</summary>
 /// <param name="Lists">There may be none, although more follow.</param>

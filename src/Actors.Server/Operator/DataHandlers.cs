@@ -44,6 +44,11 @@ internal static class DataHandlers
         handlers.On(ErasureOperations.ListLocks, (_, silo) =>
             StoredLocks.ListAsync(silo.Get<SiloRegisters>(), silo.Get<ShownLocks>(), silo.Ended)
         );
+        handlers.On(ErasureOperations.ListLogs, async (asked, silo) =>
+        {
+            var page = await Data(silo).ListLogsAsync("", asked.After, limit: 100, silo.Ended);
+            return new LogNamePage(page.Names, page.Next);
+        });
         handlers.On(ErasureOperations.Unsubscribe, (asked, silo) => silo.Get<StoredSubscriptions>().RemoveAsync(asked, ToTheEnd));
         handlers.On(ErasureOperations.Deactivate, (asked, silo) => silo.Get<ActiveGrains>().EndAsync(asked.Grain));
     }

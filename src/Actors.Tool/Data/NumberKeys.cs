@@ -11,28 +11,33 @@ internal sealed class NumberKeys(IStoredData data, CancellationToken cancellatio
 
     private GrainClass[]? _classes;
 
+    /// <summary>The id that Orleans gives a grain whose key is this number with <c>0x</c>; null for any other key.</summary>
+    public static string? WithoutPrefix(string typed, GrainClass? known = null) =>
+        Split(typed, known) is (var type, ['0', 'x', .. var digits], var extension)
+        && long.TryParse(digits, NumberStyles.AllowHexSpecifier, null, out var number)
+            ? $"{type}{number:X}{extension}"
+            : null;
+
     /// <summary>The id or prefix as Orleans writes it. A text key may begin with <c>0x</c> too.</summary>
     public async Task<string> ResolveAsync(string typed)
     {
         if (!typed.Contains("/0x", StringComparison.Ordinal) || data is BackupReader { IsPipe: true })
             return typed;
         var known = await ClassOfAsync(typed);
-        var (type, first, extension) = Split(typed, known);
-        if (first is not ['0', 'x', .. var digits] || !long.TryParse(digits, NumberStyles.AllowHexSpecifier, null, out var number))
+        if (WithoutPrefix(typed, known) is not { } number)
             return typed;
         var isNumber = known is null ? !await HasDataAsync(typed) : known.Key is GrainKeyKind.Number;
-        return isNumber ? $"{type}{number:X}{extension}" : typed;
+        return isNumber ? number : typed;
     }
 
     /// <inheritdoc cref="ResolveAsync(string)"/>
     public async Task<StateQuery> ResolveAsync(StateQuery typed) => typed with { Prefix = await ResolveAsync(typed.Prefix) };
 
     /// <summary>The same for a command that changes data.</summary>
-    /// <exception cref="RefusedException">The id may mean another grain with data.</exception>
+    /// <exception cref="RefusedException">The id may mean two grains.</exception>
     public async Task<string> RequireOneAsync(string typed)
     {
-        if (await FindDecimalAsync(typed) is not null)
-            await RefuseRivalAsync(typed, HasDataAsync);
+        await RefuseRivalAsync(typed, HasDataAsync);
         return await ResolveAsync(typed);
     }
 
@@ -50,14 +55,15 @@ internal sealed class NumberKeys(IStoredData data, CancellationToken cancellatio
         return isDecimal && known?.Key is null or GrainKeyKind.Number ? $"{type}{GrainKeys.OfNumber(first)}{extension}" : null;
     }
 
-    /// <summary>Without a class, the keys may be texts. Then an id without data is no rival, and its command reports a miss.</summary>
-    /// <exception cref="RefusedException">The decimal reading of the id has data.</exception>
+    /// <summary>With integer keys, missing data decides nothing: the grain that is meant may just have been erased. Without a class, the
+    /// keys may be texts, so both readings must have data.</summary>
+    /// <exception cref="RefusedException">The id may mean two grains.</exception>
     public async Task RefuseRivalAsync(string typed, Func<string, Task<bool>> hasData)
     {
-        if (await FindDecimalAsync(typed) is not { } other || !await hasData(other))
+        if (await FindDecimalAsync(typed) is not { } other)
             return;
         var known = await ClassOfAsync(typed);
-        if (known is null && !await hasData(typed))
+        if (known is null && !(await hasData(other) && await hasData(typed)))
             return;
         var (type, digits, extension) = Split(typed, known);
         throw new RefusedException(
@@ -87,13 +93,6 @@ internal sealed class NumberKeys(IStoredData data, CancellationToken cancellatio
             return true;
         if (data is not ILiveData live)
             return false;
-        // A list lacks a state that has yet to migrate.
-        foreach (var (state, storage) in (await ClassOfAsync(grain))?.OwnStates() ?? [])
-        {
-            var clear = new StateChange(new(GrainId.Parse(grain), state, storage), Bytes: null, ETag: null, IsDryRun: true);
-            if (await live.ChangeStateAsync(clear, cancellationToken) is { Outcome: StateChangeOutcome.Cleared })
-                return true;
-        }
         try
         {
             // A grain comes before all others whose ids begin with its id.

@@ -51,6 +51,8 @@ internal static class EraseCommand
             await RefuseRivalsAsync(typedIds, numbers, plan, others => SearchAsync(grains.Only(others)));
             plan.Near.Report(plan, words => NextCommand.Of(parsed, words));
             await CheckSpellingAsync(grains, ids, plan, new StateSearch(data, cancellationToken));
+            if (parsed.GetValue(dryRun))
+                await plan.LeaveRefusedAsync(data, cancellationToken);
             if (isShown)
                 Show(runner.Terminal, plan);
             RefuseSharedNumbers(grains, plan, parsed);
@@ -83,8 +85,8 @@ internal static class EraseCommand
         });
     }
 
-    /// <summary>One search serves all ids, and also finds a grain that has only subscriptions.</summary>
-    /// <exception cref="RefusedException">The decimal reading of an id has data.</exception>
+    /// <summary>At most one search serves all ids, and also finds a grain that has only subscriptions.</summary>
+    /// <exception cref="RefusedException">An id may mean two grains.</exception>
     private static async Task RefuseRivalsAsync(
         string[] typedIds,
         NumberKeys numbers,
@@ -96,23 +98,26 @@ internal static class EraseCommand
         foreach (var typed in typedIds)
             if (await numbers.FindDecimalAsync(typed) is { } other)
                 others.Add(other);
-        if (others.Count == 0)
-            return;
-        var found = plan.Grains.Concat((await search(others)).Grains).ToHashSet();
+        HashSet<string>? found = null;
         foreach (var typed in typedIds)
-            await numbers.RefuseRivalAsync(typed, grain => Task.FromResult(found.Contains(grain)));
+            await numbers.RefuseRivalAsync(typed, HasDataAsync);
+
+        async Task<bool> HasDataAsync(string grain) => (found ??= [.. plan.Grains, .. (await search(others)).Grains]).Contains(grain);
     }
 
-    /// <summary>Each type counts by itself, so customer 7 and order 7 have nothing in common.</summary>
-    /// <exception cref="RefusedException">The numbers match grains of several types, and no type is named.</exception>
+    /// <summary>Each type counts by itself, so customer 7 and order 7 have nothing in common. Missing data decides nothing: customer 7 may
+    /// just have been erased.</summary>
+    /// <exception cref="RefusedException">Several types could have the numbers, and no type is named.</exception>
     private static void RefuseSharedNumbers(ErasedGrains grains, ErasurePlan plan, ParseResult parsed)
     {
-        if (grains.NumbersIn(plan.Grains) is not { Count: > 1 } types)
+        if (grains.UntypedNumbers.Count == 0 || plan.NumberedTypes.Count < 2)
             return;
-        var commands = types.Select(type => NextCommand.Of(parsed, ["erase", .. type.SelectMany(term => term.Words), "--type", type.Key]));
+        var commands = plan.NumberedTypes.Select(type =>
+            NextCommand.Of(parsed, ["erase", .. grains.UntypedNumbers.SelectMany(term => term.Words), "--type", type])
+        );
         throw new RefusedException(
-            "Grains of several types have these numbers, and may belong to different customers. Nothing was changed. Name each type "
-                + $"that you mean:{string.Concat(commands.Select(command => $"\n  {command}"))}"
+            "Several grain types have numbers as keys, and the same number may belong to different customers. Nothing was changed. Name "
+                + $"each type that you mean:{string.Concat(commands.Select(command => $"\n  {command}"))}"
         );
     }
 

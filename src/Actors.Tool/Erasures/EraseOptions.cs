@@ -18,7 +18,8 @@ internal sealed class EraseOptions
         [KeyReach.Key] = Repeated(
             "--key",
             "KEY",
-            "Erase the grains with this key: a text, a decimal number or a GUID. A number that several types have needs --type."
+            "Erase the grains with this key: a text, a decimal number or a GUID. If several types have numbers as keys, a number needs "
+                + "--type."
         ),
         [KeyReach.Part] = Repeated(
             "--part",

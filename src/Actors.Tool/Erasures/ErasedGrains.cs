@@ -17,6 +17,13 @@ internal sealed class ErasedGrains(IReadOnlySet<string> ids, KeyTerms terms, IRe
 
     public IReadOnlySet<string> Types => types;
 
+    /// <summary>The numbers that select grains in all types, because no type is named.</summary>
+    public IReadOnlyList<KeyTerm> UntypedNumbers { get; } =
+    [.. terms.All.Where(term => types.Count == 0 && term is { Reach: KeyReach.Key, IsNumber: true })];
+
+    /// <summary>The types of the running classes with integer keys.</summary>
+    public IEnumerable<string> NumberedClasses => classes.Where(each => each.Key is GrainKeyKind.Number).Select(each => each.Type);
+
     /// <summary>The grains that may be active without any stored trace: the ids, and a grain for each key in each running class.</summary>
     public IEnumerable<string> Possible =>
         ids.Union(
@@ -35,21 +42,20 @@ internal sealed class ErasedGrains(IReadOnlySet<string> ids, KeyTerms terms, IRe
     /// type may get the number at any time.</summary>
     public ErasedGrains Around(IReadOnlyCollection<string> found)
     {
-        var numbered = NumbersIn(found).Select(type => type.Key).ToHashSet();
-        return Only(Possible.Where(grain => NumbersIn([grain]).All(type => numbered.Contains(type.Key))).Union(found));
+        var numbered = found.Where(IsByNumber).Select(TypeOf).ToHashSet();
+        return Only(Possible.Where(grain => !IsByNumber(grain) || numbered.Contains(TypeOf(grain))).Union(found));
+
+        bool IsByNumber(string grain) => !ids.Contains(grain) && TermsOf(grain).Any(UntypedNumbers.Contains);
     }
 
-    /// <summary>The numbers that select some of these grains although no type is named, by the types of the grains.</summary>
-    public ILookup<string, KeyTerm> NumbersIn(IEnumerable<string> grains) =>
-        (
-            from grain in grains
-            where types.Count == 0 && !ids.Contains(grain)
-            from term in TermsOf(grain)
-            where term.IsNumber
-            select (Type: TypeOf(grain), Term: term)
-        )
-            .Distinct()
-            .ToLookup(each => each.Type, each => each.Term);
+    /// <summary>Whether the key of an application's grain is a number: in decimal, or in hexadecimal if no class tells otherwise.</summary>
+    public bool HasNumberKey(string grain)
+    {
+        var known = ClassOf(grain);
+        var key = GrainKeys.Split(GrainNames.KeyOf(grain, known)).First;
+        var isHexadecimal = long.TryParse(key, NumberStyles.AllowHexSpecifier, null, out var number) && key == $"{number:X}";
+        return !IsStreamList(grain) && (GrainKeys.OfNumber(key) is not null || (known is null && isHexadecimal));
+    }
 
     public GrainClass? ClassOf(string grain) => GrainClass.Of(grain, classes);
 
@@ -73,9 +79,7 @@ internal sealed class ErasedGrains(IReadOnlySet<string> ids, KeyTerms terms, IRe
     /// <summary>The terms in the key of a grain, whether they select it or not. The list of a stream is not the application's
     /// grain.</summary>
     public IEnumerable<KeyMatch> MatchesOf(string grain) =>
-        terms.All.Count == 0 || grain.StartsWith(SubscriptionLists.ListType + "/", StringComparison.Ordinal)
-            ? []
-            : terms.FindIn(GrainNames.KeyOf(grain, ClassOf(grain)), ClassOf(grain)?.Key);
+        terms.All.Count == 0 || IsStreamList(grain) ? [] : terms.FindIn(GrainNames.KeyOf(grain, ClassOf(grain)), ClassOf(grain)?.Key);
 
     /// <summary>The keys of the streams that are named after one of some grains, as those of implicit subscriptions are. A stream has a
     /// number in decimal.</summary>
@@ -94,6 +98,8 @@ internal sealed class ErasedGrains(IReadOnlySet<string> ids, KeyTerms terms, IRe
             where form is not null
             select form,
         ];
+
+    private static bool IsStreamList(string grain) => grain.StartsWith(SubscriptionLists.ListType + "/", StringComparison.Ordinal);
 
     private bool Selects(KeyMatch match, string grain) => match.Needed == match.Typed && Selects(match.Typed, TypeOf(grain));
 

@@ -31,6 +31,9 @@ internal sealed class ErasurePlan(ErasedGrains grains)
     /// <summary>Lines about ids that may name other grains than the operator means.</summary>
     public List<string> Warnings { get; } = [];
 
+    /// <summary>The grain types that have numbers as keys, by their classes or by their stored grains.</summary>
+    public SortedSet<string> NumberedTypes { get; } = new(grains.NumberedClasses, StringComparer.Ordinal);
+
     /// <summary>What it removes, in the order of the grains.</summary>
     public IReadOnlyList<ErasedItem> Items =>
         [
@@ -43,6 +46,19 @@ internal sealed class ErasurePlan(ErasedGrains grains)
 
     /// <summary>The grains with a trace.</summary>
     public IEnumerable<string> Grains => Items.Select(item => item.Grain).Distinct();
+
+    /// <summary>For a dry run: moves the states that a node would refuse to clear to <see cref="Left"/>.</summary>
+    public async Task LeaveRefusedAsync(ILiveData data, CancellationToken cancellationToken)
+    {
+        foreach (var id in States.ToList())
+        {
+            var result = await data.ChangeStateAsync(new(id, Bytes: null, ETag: null, IsDryRun: true), cancellationToken);
+            if (result.Refusal is not { } refusal)
+                continue;
+            States.Remove(id);
+            Left.Add(refusal);
+        }
+    }
 }
 
 /// <summary>A state, a reminder or the subscriptions to a stream.</summary>

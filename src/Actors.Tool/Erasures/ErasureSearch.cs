@@ -90,6 +90,8 @@ internal sealed class ErasureSearch(
             _plan.Stays.Add($"The stream {list.Stream} keeps its key for {Amounts.Of(others.Count, "other subscriber")}, such as {first}.");
         else if (isNamed)
             _plan.Streams.Add(list);
+        else
+            _plan.Near.AddStream(list.Stream);
     }
 
     /// <summary>A list lacks a state that has yet to migrate, that a revert has cleared, or whose first write has failed.</summary>
@@ -127,11 +129,25 @@ internal sealed class ErasureSearch(
         try
         {
             Array.ForEach(await cluster.CallAsync(ErasureOperations.ListLocks, new(), cancellationToken), _plan.Near.AddLock);
+            await FindLogsAsync();
         }
         catch (RefusedException refusal) when (refusal.IsNotFound)
         {
-            _plan.Left.Add("The locks are not searched, because the node runs 0.9. Name an upgraded node in --node.");
+            _plan.Left.Add("The locks and logs are not searched, because the node runs 0.9. Name an upgraded node in --node.");
         }
+    }
+
+    private async Task FindLogsAsync()
+    {
+        var (read, after) = (0L, (string?)null);
+        do
+        {
+            var page = await cluster.CallAsync(ErasureOperations.ListLogs, new(after), cancellationToken);
+            foreach (var log in page.Names)
+                _plan.Near.AddLog(log);
+            tell($"Searching the logs: {read += page.Names.Count:N0} read.");
+            after = page.Next;
+        } while (after is not null);
     }
 
     private async Task CheckAsync(GrainStateId id)
@@ -145,6 +161,8 @@ internal sealed class ErasureSearch(
 
     private bool IsMeant(string grain)
     {
+        if (grains.UntypedNumbers.Count > 0 && grains.HasNumberKey(grain))
+            _plan.NumberedTypes.Add(grains.TypeOf(grain));
         var isMeant = grains.Has(grain);
         if (isMeant is null)
             _plan.Left.Add($"{grain} may have that key, or another number in hexadecimal. Start a silo with its class, or give its id.");

@@ -12,7 +12,9 @@ internal sealed class NearMatches(ErasedGrains grains)
 
     private readonly SortedSet<string> _locks = new(StringComparer.Ordinal),
         _registers = new(StringComparer.Ordinal),
-        _items = new(StringComparer.Ordinal);
+        _items = new(StringComparer.Ordinal),
+        _streams = new(StringComparer.Ordinal),
+        _logs = new(StringComparer.Ordinal);
 
     /// <summary>The terms that occur in something that is left.</summary>
     public HashSet<KeyTerm> LeftTerms { get; } = [];
@@ -38,6 +40,20 @@ internal sealed class NearMatches(ErasedGrains grains)
 
     public void AddItem(string key) => Add(_items, key);
 
+    /// <summary>Takes <c>provider/namespace/key</c>. The namespace or the key may begin with a prefix.</summary>
+    public void AddStream(string stream)
+    {
+        foreach (var part in stream.Split('/', 3).Skip(1))
+            Add(_streams, stream, part);
+    }
+
+    /// <summary>Skips the logs of Actors, whose names have the numbers of queues and shards, and no customer's key.</summary>
+    public void AddLog(string log)
+    {
+        if (UsageKey.Of(log) is { Kind: UsageKind.Log, Name: var name } && name.Split('/') is not ["system" or "directory", _, ..])
+            Add(_logs, name);
+    }
+
     /// <param name="commandOf">Writes a command from its words.</param>
     public void Report(ErasurePlan plan, Func<IEnumerable<string>, string> commandOf)
     {
@@ -60,6 +76,13 @@ internal sealed class NearMatches(ErasedGrains grains)
             );
         if (_registers.Count > 0)
             lines.Add($"{Subject("register", _registers)} the key. A register stays permanently.");
+        if (_streams.Count > 0)
+            lines.Add(
+                $"{Subject("stream", _streams)} the key. The name of a stream stays until the stream has no subscriber, and has had no "
+                    + "event for about 35 minutes."
+            );
+        if (_logs.Count > 0)
+            lines.Add($"{Subject("log", _logs)} the key. No command erases a log, or its name.");
 
         SortedSet<string> LinesOf(string? type) => IsLeft(type) ? plan.Left : plan.Stays;
     }
@@ -72,9 +95,9 @@ internal sealed class NearMatches(ErasedGrains grains)
 
     private bool IsLeft(string? type) => grains.Types.Count == 0 || (type is not null && grains.Types.Contains(type));
 
-    private void Add(SortedSet<string> names, string name)
+    private void Add(SortedSet<string> names, string name, string? searched = null)
     {
-        foreach (var match in grains.Terms.FindIn(name, GrainKeyKind.Text))
+        foreach (var match in grains.Terms.FindIn(searched ?? name, GrainKeyKind.Text))
         {
             names.Add(name);
             if (IsLeft(type: null))

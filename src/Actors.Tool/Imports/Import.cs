@@ -165,7 +165,9 @@ internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer, b
             Unchanged++;
             return;
         }
-        if (result.Outcome is StateChangeOutcome.Refused or StateChangeOutcome.Conflict)
+        // In a dry run, a conflict is an unfinished transaction. That is no obstacle if the state is left as newer.
+        var isRefused = result.Outcome is StateChangeOutcome.Refused;
+        if (isRefused || (result.Outcome is StateChangeOutcome.Conflict && (overwrites || result.ETag == state.ETag)))
         {
             Refused.Add(state.Line, result.Refusal!);
             return;

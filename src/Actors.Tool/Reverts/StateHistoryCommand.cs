@@ -36,13 +36,25 @@ internal static class StateHistoryCommand
             if (parsed.GetValue(limit) < 1)
                 throw new UsageException("--limit must be at least 1.");
             var (query, tell) = (selection.QueryOf(parsed), ProgressLine.NowAndThen(runner.Terminal.ErrorConsole, !runner.AsJson(parsed)));
-            var reader = new HistoryReader(query, parsed.GetValue(limit), new Told<string>(tell));
             var first = parsed.GetValue(since).GetValueOrDefault() with { Timeline = parsed.GetValue(timeline) };
-            var history = await reader.ReadAsync(parsed.GetRequiredValue(backup), first, cancellationToken);
+            var history = await ReadAsync();
+            // No class tells the type of the keys here, and a text key may begin with 0x too.
+            if (history.Versions.Count == 0 && NumberKeys.WithoutPrefix(query.Prefix) is { } number)
+            {
+                query = query with { Prefix = number };
+                history = await ReadAsync();
+            }
             var answer = AnswerOf(query.Prefix, history, runner.Time);
             if (history.Omitted > 0)
                 answer = answer.Noting($"more: Raise --limit to see {Amounts.Of(history.Omitted, "earlier version")}.");
             return history.Problems.Aggregate(answer, (all, problem) => all.Noting($"gap: {problem}"));
+
+            Task<StateHistory> ReadAsync() =>
+                new HistoryReader(query, parsed.GetValue(limit), new Told<string>(tell)).ReadAsync(
+                    parsed.GetRequiredValue(backup),
+                    first,
+                    cancellationToken
+                );
         });
         return command;
     }

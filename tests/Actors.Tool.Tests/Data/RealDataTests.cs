@@ -1,3 +1,4 @@
+using Actors.Log;
 using Actors.Log.Locks;
 using Actors.Protocol.Register;
 using Microsoft.Extensions.DependencyInjection;
@@ -147,26 +148,25 @@ public sealed class RealDataTests(RealDataTests.Application application) : DataT
         await ExpectAsync(2, "erase 900", "not a grain id");
         await ExpectAsync(1, "erase CartGrain/2304 --dry-run", "Do you mean cart/900?");
         (Tool.IsTerminal, Tool.Input) = (true, "n\n"u8.ToArray());
-        await ExpectAsync(1, "erase --key 900", "declined");
+        await ExpectAsync(1, "erase --key 900 --type cart", "declined");
         Assert.Matches("cart/384 +state +items +Default\ncart/384 +reminder +expire", Tool.Output);
         Assert.Equal("tea", await meant.ListAsync());
 
         Tool.Input = "y\n"u8.ToArray();
-        await ExpectAsync(0, "erase --key 900", "Run 'actors compact'");
+        await ExpectAsync(0, "erase --key 900 --type cart", "Run 'actors compact'");
 
         Assert.Equal(("", "milk"), (await meant.ListAsync(), await other.ListAsync()));
-        var (code, json) = await Tool.RunJsonAsync("erase", "cart/384", "--yes");
+        var (code, json) = await Tool.RunJsonAsync("erase", "cart/0x384", "--yes");
         Assert.Equal((1, "missing", 0), (code, json.GetProperty("error").GetString(), json.GetProperty("items").GetArrayLength()));
     }
 
     [Fact]
-    public async Task An_erasure_warns_of_an_id_that_looks_decimal_and_fails_for_a_padded_key()
+    public async Task An_erasure_refuses_an_id_that_looks_decimal_and_fails_for_a_padded_key()
     {
         await Connect().GetGrain<ICartGrain>(0x7100).AddAsync("milk");
 
-        await ExpectAsync(0, "erase cart/7100 --dry-run", "not the grain with the number 7100: that is cart/1BBC.");
-        Assert.Single((await Tool.RunJsonAsync("erase", "cart/7100", "--dry-run")).Json.GetProperty("warnings").EnumerateArray());
-        await ExpectAsync(1, "erase --key 28928 --key ada\r --dry-run", "left:", "ends with white space (U+000D)");
+        await ExpectAsync(1, "erase cart/7100 --dry-run", "number 7100, write cart/0x1BBC", "number 28928, write cart/0x7100");
+        await ExpectAsync(1, "erase --key 28928 --key ada\r --type cart --dry-run", "left:", "ends with white space (U+000D)");
         Assert.DoesNotContain("warning:", Tool.Error, StringComparison.Ordinal);
     }
 
@@ -180,6 +180,39 @@ public sealed class RealDataTests(RealDataTests.Application application) : DataT
         await using var held = await locks.AcquireAsync("zoe:mail", cancellationToken: token);
 
         await ExpectAsync(1, "erase --key zoe --dry-run", "left: The locks export/zoe, zoe:mail ");
+    }
+
+    [Fact]
+    public async Task An_erasure_names_the_logs_of_the_application()
+    {
+        Connect();
+        await using var log = application.Services.GetRequiredService<IRegisters>().Log<string>("orders/uma");
+        await log.AppendAsync("placed", TestContext.Current.CancellationToken);
+
+        await ExpectAsync(1, "erase --key uma --dry-run", "left: The log orders/uma contains ");
+    }
+
+    [Fact]
+    public async Task A_dry_run_shows_the_refusal_for_an_unfinished_transaction()
+    {
+        Connect();
+        await ExpectAsync(0, """state set till/open {"PendingStates":[{"TransactionManager":{}}]} --state money --if-absent""");
+        await File.WriteAllLinesAsync(
+            PathOf("import"),
+            [
+                """{"grain":"till/new","state":"money","value":{"Euros":1}}""",
+                """{"grain":"till/open","state":"money","value":{"Euros":2}}""",
+            ]
+        );
+
+        await ExpectAsync(1, "erase till/open --dry-run", "left: ", "unfinished transaction");
+        await ExpectAsync(1, "erase till/open --yes", "left: ", "unfinished transaction");
+        foreach (var options in (string[])[" --dry-run", ""])
+            await ExpectAsync(1, $"state import {PathOf("import")} --overwrite{options}", "unfinished transaction");
+        await ExpectAsync(1, "state get till/new");
+        // An import that leaves the state does not disturb its transaction.
+        await ExpectAsync(0, $"state import {PathOf("import")} --keep-newer");
+        await ExpectAsync(0, "state get till/new");
     }
 
     [Fact]

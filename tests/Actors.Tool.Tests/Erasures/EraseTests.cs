@@ -24,10 +24,13 @@ public sealed class EraseTests : FakeNodeTests
     };
 
     private readonly List<string> _locks = [],
-        _items = [];
+        _items = [],
+        _logs = [];
 
     private readonly List<StreamList> _streams = [];
     private Func<string, bool> _deactivate = _ => false;
+
+    public static TheoryData<int> OddKeys => [.. Enumerable.Range(0, Pasted.OddKeys.Count)];
 
     [Theory]
     [InlineData("erase customer/42 --yes")]
@@ -37,13 +40,14 @@ public sealed class EraseTests : FakeNodeTests
     [InlineData("state set customer/42 5 --if-absent")]
     [InlineData("reminder remove customer/42 mail")]
     [InlineData("state revert customer/42 --exact --to 2020-01-01 --backup none --yes")]
-    public async Task An_id_is_refused_while_its_decimal_reading_has_data(string command)
+    public async Task An_id_with_two_readings_is_refused(string command)
     {
-        Put("customer/42", "customer/2A");
+        Put("customer/42");
         _data.Reminders.Add(new("customer/42", "mail", default, default, default));
 
         await ExpectAsync(1, command, "number 42, write customer/0x2A", "number 66, write customer/0x42");
-        // Also if no silo tells the type of the keys.
+        // If no silo tells the type of the keys, both readings must have data.
+        Put("customer/2A");
         _data.Classes = [];
         await ExpectAsync(1, command, "customer/0x2A");
 
@@ -54,6 +58,7 @@ public sealed class EraseTests : FakeNodeTests
     public async Task A_reminder_or_a_subscription_is_data_of_the_other_reading()
     {
         Put("customer/42", "appointment/42+eu");
+        _data.Classes = [];
         _data.Reminders.Add(new("appointment/2A+eu", "mail", default, default, default));
         _streams.Add(new("events/offers/all", "PubSubStore", ["customer/2A"]));
 
@@ -90,13 +95,27 @@ public sealed class EraseTests : FakeNodeTests
 
         await ExpectAsync(0, "erase --key 7 --type customer --yes", "stays: order/7");
         await ExpectAsync(1, "erase --key 8 --type customer --type ordre --yes", "left: No running silo has the grain type 'ordre'");
+        // Now only orders have these numbers.
+        await ExpectAsync(1, $"erase {keys} --yes --allow-missing", "--type customer", "--type order");
         Assert.Equal(["order/7", "order/9"], await StoredAsync());
+    }
+
+    [Theory, InlineData("gone/2A"), InlineData("profile/8")]
+    public async Task A_stored_type_with_numbers_counts_like_a_class(string stored)
+    {
+        _data.Classes = [new("order", GrainKeyKind.Number, []), new("profile", GrainKeyKind.Text, [])];
+        Put("order/7", stored);
+
+        await ExpectAsync(1, "erase --key 7 --yes", "--type order", $"--type {stored.Split('/')[0]}");
+
+        Assert.Equal(0, _data.Writes);
     }
 
     [Fact]
     public async Task A_number_spares_the_grain_of_another_type_that_is_created_meanwhile()
     {
-        Put("customer/7", "order/8");
+        _data.Classes = [new("customer", GrainKeyKind.Number, []), new("order", GrainKeyKind.Text, [])];
+        Put("customer/7", "order/x");
         _data.AfterChange = change =>
         {
             if (!change.IsDryRun && change.Id == FakeData.IdOf("customer/7"))
@@ -105,7 +124,7 @@ public sealed class EraseTests : FakeNodeTests
 
         await ExpectAsync(0, "erase --key 7 --yes");
 
-        Assert.Equal(["order/7", "order/8"], await StoredAsync());
+        Assert.Equal(["order/7", "order/x"], await StoredAsync());
     }
 
     [Fact]
@@ -141,6 +160,51 @@ public sealed class EraseTests : FakeNodeTests
     }
 
     [Fact]
+    public async Task Streams_and_logs_that_contain_the_key_are_left()
+    {
+        Put("profile/ada");
+        foreach (var stream in (string[])["orders/ada+eu", "ada/orders", "orders/adam"])
+            _streams.Add(new($"events/{stream}", "PubSubStore", ["profile/bob"]));
+        _logs.AddRange("orders/ada", "orders/ada/snapshots", "orders/adam", "streams/ada/0", "system/feeds/ada", "directory/ada/main/0");
+
+        await ExpectAsync(
+            1,
+            "erase --key ada --yes",
+            "left: The streams events/ada/orders, events/orders/ada+eu contain ",
+            "left: The log orders/ada contains "
+        );
+
+        Assert.Empty(await StoredAsync());
+    }
+
+    [Theory]
+    [MemberData(nameof(OddKeys))]
+    public async Task The_offered_commands_mean_in_a_shell_what_they_say(int odd)
+    {
+        var key = $"k{Pasted.OddKeys[odd]}k";
+        Put($"invoice/{key}/1");
+        _items.Add($"{key}:theme");
+
+        await ExpectAsync(1, ["erase", "--key", key, "--dry-run"]);
+        await OffersAsync(Tool.Error, "actors erase", "erase", "--part", key, "--type", "invoice");
+        await OffersAsync(Tool.Error, "actors kv delete", "kv", "delete", $"{key}:theme");
+
+        _data.Classes = [new("order", GrainKeyKind.Number, []), new(key, GrainKeyKind.Number, [])];
+        Put($"order/7+{key}", $"{key}/7+{key}");
+        await ExpectAsync(1, ["erase", "--key", $"7+{key}", "--dry-run"]);
+        var lines = Tool.Error.Split('\n').Where(line => line.Contains("actors erase", StringComparison.Ordinal)).ToList();
+        Assert.Equal(2, lines.Count);
+        foreach (var (line, type) in lines.Zip([key, "order"]))
+            await OffersAsync(line, "actors erase", "erase", "--key", $"7+{key}", "--type", type);
+
+        async Task OffersAsync(string printed, string begin, params string[] words)
+        {
+            var arguments = await Pasted.ArgumentsAsync(printed, begin);
+            Assert.Equal(words.Concat(Tool.Options), arguments);
+        }
+    }
+
+    [Fact]
     public async Task A_part_or_a_prefix_erases_only_in_a_named_type()
     {
         Put("appointment/2A+eu", "profile/acme|ada", "profile/acme2|bob", "profile/eu|acme|bob", "invoice/acme|1");
@@ -155,7 +219,10 @@ public sealed class EraseTests : FakeNodeTests
         Assert.Equal(["profile/acme2|bob", "profile/eu|acme|bob"], await StoredAsync());
     }
 
-    [Theory, InlineData("--key ada --key adda"), InlineData("profile/ada profile/adda"), InlineData("--key 66 --key 42")]
+    [Theory]
+    [InlineData("--key ada --key adda")]
+    [InlineData("profile/ada profile/adda")]
+    [InlineData("--key 66 --key 42 --type customer")]
     public async Task A_miss_fails_the_command_unless_misses_are_allowed(string names)
     {
         Put(names.Contains("ada") ? "profile/ada" : "customer/42");
@@ -203,15 +270,18 @@ public sealed class EraseTests : FakeNodeTests
             ),
         ];
 
-    private async Task ExpectAsync(int exitCode, string command, params string[] errors)
+    private Task ExpectAsync(int exitCode, string command, params string[] errors) => ExpectAsync(exitCode, command.Split(' '), errors);
+
+    private async Task ExpectAsync(int exitCode, string[] words, params string[] errors)
     {
         (Tool.Nodes, Node.Status) = ([_data], ClusterNodesTests.StatusOf(Node));
         Answer("GET grains/other-data", _ => Array.Empty<string>());
         Answer("GET grains/subscriptions", _ => new StreamListPage(_streams, null, []));
         Answer("GET grains/locks", _ => _locks);
+        Answer("GET grains/logs", _ => new { Names = _logs, Next = (string?)null });
         Answer("GET kv", _ => new { Items = _items.Select(key => new { Key = key, Value = "" }), Version = 1 });
         Answer("POST grains/deactivate", request => _deactivate(request.Query["grain"]!));
-        var ended = await Tool.RunAsync(command.Split(' '));
+        var ended = await Tool.RunAsync(words);
         Assert.True(ended == exitCode, $"Exit code {ended}: {Tool.Error}");
         Assert.All(errors, error => Assert.Contains(error, Tool.Error, StringComparison.Ordinal));
 

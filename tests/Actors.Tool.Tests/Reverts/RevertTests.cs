@@ -192,6 +192,18 @@ public sealed class RevertTests : DataTests, IClassFixture<RealDataTests.Applica
         await HasAsync($"{key}=3 b=1");
     }
 
+    [Fact]
+    public async Task A_history_takes_a_key_with_0x_as_a_number_unless_a_text_key_has_it()
+    {
+        await SetAsync("42=number 2A=other 0x2A=text");
+        await BackUpAsync();
+
+        await ExpectAsync(0, $"state history {_type}/0x42 --backup {Backups}");
+        Assert.Contains("first seen: \"number\"", Tool.Output, StringComparison.Ordinal);
+        await ExpectAsync(0, $"state history {_type}/0x2A --backup {Backups}");
+        Assert.Contains("first seen: \"text\"", Tool.Output, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("", "again=3 b=1")]
     [InlineData(" --bring-back", "again=1 b=1")]

@@ -29,9 +29,9 @@ internal sealed class StateChanges(
     /// <inheritdoc cref="Operations.ILiveData.ChangeStateAsync"/>
     public async Task<StateChangeResult> MakeGuardedAsync(StateChange change, CancellationToken cancellationToken)
     {
-        var isOpen =
-            change is { IsDryRun: false, ETag: not null }
-            && await OpenTransactions.AreInAsync(logs.StateOf(change.Id)).WaitAsync(cancellationToken);
+        if (change.IsDryRun)
+            return await TryGuardedAsync(change, cancellationToken);
+        var isOpen = change.ETag is not null && await OpenTransactions.AreInAsync(logs.StateOf(change.Id)).WaitAsync(cancellationToken);
         if (isOpen && !change.IgnoresTransactions && await WouldBreakTransactionAsync(change, cancellationToken))
         {
             var refusal = StateEditor.Refuse(change, NeededByTransaction);
@@ -61,6 +61,24 @@ internal sealed class StateChanges(
 
     /// <inheritdoc cref="Operations.ILiveData.ImportAsync"/>
     public Task<StateChangeResult[]> ImportAsync(IReadOnlyList<StateChange> changes) => MakeAllAsync(changes, MakeGuardedAsync);
+
+    /// <summary>An unfinished transaction is a conflict with the present ETag, so that an import can tell whether it would replace that
+    /// version at all.</summary>
+    private async Task<StateChangeResult> TryGuardedAsync(StateChange change, CancellationToken cancellationToken)
+    {
+        var tried = await MakeAsync(change, cancellationToken);
+        var wouldBreak =
+            !change.IgnoresTransactions
+            && tried.Outcome is StateChangeOutcome.Replaced or StateChangeOutcome.Cleared
+            && await OpenTransactions.AreInAsync(logs.StateOf(change.Id), mustShow: true).WaitAsync(cancellationToken);
+        return wouldBreak
+            ? StateEditor.Refuse(change, NeededByTransaction) with
+            {
+                Outcome = StateChangeOutcome.Conflict,
+                ETag = tried.ETag,
+            }
+            : tried;
+    }
 
     /// <summary>A change that has nothing to do, or meets another version, keeps its own outcome.</summary>
     private async Task<bool> WouldBreakTransactionAsync(StateChange change, CancellationToken cancellationToken) =>
