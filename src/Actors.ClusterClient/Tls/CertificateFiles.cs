@@ -133,7 +133,7 @@ internal sealed class CertificateFiles
                             ? $"The certificate is for cluster '{other}': set that ClusterId (--cluster-id of actors-node), or create "
                             : "Create "
                     )
-                    + $"a CA with 'actors certificates init --id {_cluster} --directory DIR', and new certificates in that directory."
+                    + "a CA with 'actors certificates init --id CLUSTER_ID --directory DIR', and new certificates in that directory."
                 : $"{nameof(ClusterTlsOptions)}.{nameof(ClusterTlsOptions.RoleOf)} gives it no role.";
         return null;
     }

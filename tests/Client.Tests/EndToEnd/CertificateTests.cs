@@ -56,7 +56,7 @@ public sealed class CertificateTests(CertifiedSilo silo) : IClassFixture<Certifi
         Assert.StartsWith("refused: 'log/locks/0' belongs to the system", _client.Error, StringComparison.Ordinal);
 
         Assert.Equal(2, await RunAsync("shop", "register", "get", "leader"));
-        Assert.Contains("actors certificates orleans-client shop", _client.Error, StringComparison.Ordinal);
+        Assert.Contains("actors certificates orleans-client NAME", _client.Error, StringComparison.Ordinal);
         Assert.Empty(_client.Connector.Asked);
     }
 

@@ -28,6 +28,7 @@ public sealed class ClusterCertificatesTests : IDisposable
             options.ProblemOf("shop", ClusterRole.Node, "n1"),
             StringComparison.Ordinal
         );
+        Assert.Contains("init --id CLUSTER_ID --", options.ProblemOf("my shop; ls", ClusterRole.Node, "n1"), StringComparison.Ordinal);
         Assert.Contains("KeyFile must be given", Problem(options, key: ""), StringComparison.Ordinal);
         Assert.Contains("KeyFile cannot be read", Problem(options, key: "/nowhere"), StringComparison.Ordinal);
         Assert.Contains("not a certificate and its private key", Problem(options, key: options.CertificateFile), StringComparison.Ordinal);
@@ -47,10 +48,10 @@ public sealed class ClusterCertificatesTests : IDisposable
     }
 
     [Theory]
-    [InlineData(ClusterRole.Client, ClusterRole.OrleansClient, "'actors certificates orleans-client x' makes such a certificate")]
+    [InlineData(ClusterRole.Client, ClusterRole.OrleansClient, "'actors certificates orleans-client NAME' makes such a certificate")]
     [InlineData(ClusterRole.Client, ClusterRole.Node, "is required, and this certificate belongs to client 'x'")]
-    [InlineData(ClusterRole.OrleansClient, ClusterRole.Operator, "'actors certificates operator x' makes such a certificate")]
-    [InlineData(ClusterRole.Operator, ClusterRole.OrleansClient, "'actors certificates orleans-client x' makes such a certificate")]
+    [InlineData(ClusterRole.OrleansClient, ClusterRole.Operator, "'actors certificates operator NAME' makes such a certificate")]
+    [InlineData(ClusterRole.Operator, ClusterRole.OrleansClient, "'actors certificates orleans-client NAME' makes such a certificate")]
     [InlineData(ClusterRole.Operator, ClusterRole.Node, "is required, and this certificate belongs to operator 'x'")]
     [InlineData(ClusterRole.Operator, ClusterRole.Operator, null)]
     [InlineData(ClusterRole.Operator, ClusterRole.Client, null)]
