@@ -42,8 +42,9 @@ var app = builder.Build();
 app.MapBank();
 
 // Registers, the map and locks for other programs. This asks for no login, so it is for a closed network.
+// The calls of operators admit no caller.
 if (app.Configuration.GetValue<bool>("AnonymousApi"))
-    app.MapWriteOnceApi("/api").AllowAnonymous();
+    app.MapWriteOnceApi("/api", api => api.TrustLocalhost = false).AllowAnonymous();
 app.MapHealthChecks("/health/ready", new() { Predicate = check => check.Name == "node" });
 app.Run();
 return 0;

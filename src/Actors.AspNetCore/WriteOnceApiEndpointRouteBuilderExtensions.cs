@@ -19,9 +19,9 @@ public static class WriteOnceApiEndpointRouteBuilderExtensions
     /// </code>
     /// </summary>
     /// <remarks>A policy of <see cref="WriteOnceApiOptions"/> names the callers of one role. <c>RequireAuthorization</c> or
-    /// <c>AllowAnonymous</c> on the group names readers and writers. Any other call answers only at <c>localhost</c>, and only in the
-    /// environment <c>Development</c> or with <see cref="WriteOnceApiOptions.TrustLocalhost"/>. If no role can have a caller, the
-    /// application fails to start.</remarks>
+    /// <c>AllowAnonymous</c> on the group names readers and writers. Any other call answers only at <c>localhost</c>, as
+    /// <see cref="WriteOnceApiOptions.TrustLocalhost"/> says. Outside the environment <c>Development</c>, the application fails to start if
+    /// it has such calls and does not set that option.</remarks>
     /// <param name="endpoints">The endpoints of a web application with <c>UseWriteOnce</c>: a node, a guest or an Orleans client.</param>
     /// <param name="prefix">The route below which the calls are; may be empty. Default: <c>/api</c>.</param>
     /// <param name="configure">Says who may call; null for the defaults.</param>
@@ -42,12 +42,13 @@ public static class WriteOnceApiEndpointRouteBuilderExtensions
         configure?.Invoke(options);
         var group = endpoints.MapGroup(prefix);
         var (routes, services) = (group.MapGroup("").WithWriteOnceProblems(), endpoints.ServiceProvider);
-        var api = new Api(services, options, LocalCaller.Counts(services, options.TrustLocalhost));
+        var api = new Api(services, options, options.TrustLocalhost ?? LocalCaller.Counts(services, isTrusted: false));
         routes.MapRegisters(api);
         routes.MapKeyValues(api);
         routes.MapLocks(api);
         routes.MapOperations(api);
-        new CallerCheck(services, prefix, [api.Reader, api.Writer, api.Operator]).RunAtStart();
+        if (options.TrustLocalhost is null)
+            new CallerCheck(services, prefix, [api.Reader, api.Writer, api.Operator]).RunAtStart();
         return group;
     }
 }

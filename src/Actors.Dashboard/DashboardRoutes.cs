@@ -65,7 +65,7 @@ internal sealed class DashboardRoutes(RouteGroupBuilder group, Sources sources, 
     {
         var (status, problem) = await asked.WaitAsync(visit.Context.RequestAborted);
         if (status is not null && visit.WhyNoOperator is { } why)
-            status = WithoutData(status, why);
+            status = status.WithoutData(why);
         (parameters[nameof(FiguresPage.Status)], parameters[nameof(FiguresPage.Problem)]) = (status, problem);
         return await sources.History.ShowAsync(
             sources.Services.GetRequiredService<IClusterFigures>(),
@@ -74,33 +74,6 @@ internal sealed class DashboardRoutes(RouteGroupBuilder group, Sources sources, 
             visit.Context.RequestAborted
         );
     }
-
-    /// <summary>Problems and background jobs name the keys of customers, and quote errors.</summary>
-    private static ClusterStatus WithoutData(ClusterStatus status, string why) =>
-        status with
-        {
-            Problems =
-            [
-                .. from problem in status.Problems
-                let isOfSilo = problem.Silos.Contains(problem.Subject) || status.Nodes.Any(node => node.Name == problem.Subject)
-                select problem with
-                {
-                    Subject = isOfSilo ? problem.Subject : "",
-                    Detail = "",
-                    Remedy = why,
-                },
-            ],
-            Nodes =
-            [
-                .. status.Nodes.Select(node =>
-                    node with
-                    {
-                        BackgroundJobs = null,
-                        Sync = node.Sync is { } sync ? sync with { Detail = null } : null,
-                    }
-                ),
-            ],
-        };
 
     private void Get(string part, Func<Visit, Task<IResult>> show) =>
         Map(HttpMethods.Get, part, visit => sources.HasStarted ? show(visit) : visit.ShowAsync<StartingPage>());

@@ -59,7 +59,7 @@ internal sealed class Api(IServiceProvider services, WriteOnceApiOptions options
 
     /// <summary>Carries out the operations of a caller that was admitted in a role.</summary>
     public OperationTarget TargetOf(HttpContext context, OperationRole role) =>
-        Pipeline.For(OperationCaller.Of(context, role), new ApplicationTarget(context, options));
+        Pipeline.For(OperationCaller.Of(context, role), new ApplicationTarget(context, options, Operator));
 
     private OperationPipeline Pipeline => field ??= new(services.GetRequiredService<ILoggerFactory>(), Time);
 

@@ -1,13 +1,12 @@
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Primitives;
 
 namespace Actors.AspNetCore.Calls;
 
-/// <summary>Fails the start of an application whose API admits no caller, and warns of a role without callers. Otherwise a script would
-/// begin to fail behind a healthy rollout.</summary>
-internal sealed partial class CallerCheck(IServiceProvider services, string prefix, Role[] roles)
+/// <summary>Fails the start of an application whose API has a role without callers. Otherwise a script would begin to fail behind a
+/// healthy rollout.</summary>
+internal sealed class CallerCheck(IServiceProvider services, string prefix, Role[] roles)
 {
     private bool _isDone;
 
@@ -27,21 +26,15 @@ internal sealed partial class CallerCheck(IServiceProvider services, string pref
         if (!(_isDone = roles.Any(endpoints.Contains)))
             return;
         string[] closed = [.. from role in roles where !endpoints[role].Any(role.HasCallers) select role.Option];
-        var trust = $"app.MapWriteOnceApi(\"{prefix}\", api => api.TrustLocalhost = true);";
-        if (closed.Length == roles.Length)
-            throw new InvalidOperationException(
-                "MapWriteOnceApi would admit no caller: it has no authorization, and outside the environment Development, a caller at "
-                    + $"localhost may be any client of a proxy. Set {string.Join(", ", closed)} to authorization policies. "
-                    + $"Or, if no proxy on this machine forwards requests to the application, write: {trust}"
-            );
-        if (closed is not [])
-            LogClosed(services.GetRequiredService<ILoggerFactory>().CreateLogger("Actors.AspNetCore"), string.Join(" and ", closed), trust);
+        if (closed is [])
+            return;
+        throw new InvalidOperationException(
+            $"MapWriteOnceApi(\"{prefix}\") has no {string.Join(", no ", closed)}, so those calls would admit no caller, not even a script "
+                + "at localhost. Outside the environment Development, such a caller may be any client of a proxy. "
+                + $"In MapWriteOnceApi(\"{prefix}\", api => {{ ... }}), set each policy, or else TrustLocalhost:\n"
+                + string.Concat(closed.Select(option => $"  api.{option} = \"POLICY\"; // an authorization policy of the application\n"))
+                + "  api.TrustLocalhost = true; // admits localhost: only if no proxy on this machine forwards to the application\n"
+                + "  api.TrustLocalhost = false; // keeps those calls closed"
+        );
     }
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "MapWriteOnceApi has no {Options}, so those calls admit no caller, not even a script at localhost. If you need them, set "
-            + "the policy. Or, if no proxy on this machine forwards requests to the application, write: {Line}"
-    )]
-    private static partial void LogClosed(ILogger logger, string options, string line);
 }

@@ -59,8 +59,8 @@ internal sealed class Role(string option, string? policy, bool followsGroup, boo
         if (policy is not null)
             return ProblemException.Forbidden($"This call needs the authorization policy in {option}.");
         var advice =
-            "This call has no authorization, so it answers only at localhost, and outside the environment Development only with "
-            + $"TrustLocalhost. Set {option} in "
+            "This call has no authorization, so it answers only at localhost, and only if TrustLocalhost is true, which is the default in "
+            + $"the environment Development. Set {option} in "
             + (followsGroup ? "MapWriteOnceApi, or add RequireAuthorization(...) or AllowAnonymous() to it." : "MapWriteOnceApi.");
         return trustsLocalhost && context.IsLocal()
             ? new(StatusCodes.Status403Forbidden, ProblemTypes.ForeignPage, "Cross-origin request refused", advice)

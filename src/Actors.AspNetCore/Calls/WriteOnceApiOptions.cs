@@ -20,9 +20,10 @@ public sealed class WriteOnceApiOptions
     /// null, see <see cref="TrustLocalhost"/>, whatever the group admits.</summary>
     public string? OperatorPolicy { get; set; }
 
-    /// <summary>Whether callers at <c>localhost</c> have each role without authorization, also outside the environment <c>Development</c>.
-    /// Set it only if no proxy on this machine forwards requests to the application. Default: false.</summary>
-    public bool TrustLocalhost { get; set; }
+    /// <summary>Whether callers at <c>localhost</c> have each role without authorization. Set it to true only if no proxy on this machine
+    /// forwards requests to the application. With false, such a role admits no caller. Default: null, true in the environment
+    /// <c>Development</c>; in other environments, a role without authorization fails the start.</summary>
+    public bool? TrustLocalhost { get; set; }
 
     /// <summary>Gets the request and each key that a writer is about to change: of a register, of the map, or the name of a lock. Returns
     /// the reason for a 403 response, or null to allow the change. Default: null, writers may change any key.</summary>

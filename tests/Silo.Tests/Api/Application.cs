@@ -1,6 +1,8 @@
 using System.Security.Claims;
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using Actors.AspNetCore;
+using Actors.Operations;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -17,6 +19,9 @@ namespace Actors.Silo.Tests;
 /// caller names its role in the header <c>Role</c>.</summary>
 public class Application : IAsyncLifetime
 {
+    /// <summary>A customer's key, which the status names.</summary>
+    public const string Secret = "customer-17";
+
     private WebApplication? _application;
 
     public string Root { get; } = $"http://127.0.0.1:{FreePorts.One()}";
@@ -48,18 +53,22 @@ public class Application : IAsyncLifetime
         app.MapOpenApi();
         app.MapWriteOnceApi(configure: api => api.TrustLocalhost = true);
         app.MapGroup("/kv/{tenant}").MapWriteOnceApi("/registers", api => api.TrustLocalhost = true);
-        app.MapWriteOnceApi("/group").RequireAuthorization();
-        app.MapWriteOnceApi("/open").AllowAnonymous();
-        app.MapWriteOnceApi("/public", api => api.WriterPolicy = "writer").AllowAnonymous();
+        app.MapWriteOnceApi("/group", Closed).RequireAuthorization();
+        app.MapWriteOnceApi("/open", Closed).AllowAnonymous();
+        app.MapWriteOnceApi("/public", api => (api.WriterPolicy, api.TrustLocalhost) = ("writer", false)).AllowAnonymous();
         app.MapWriteOnceApi("/roles", api =>
         {
             (api.ReaderPolicy, api.WriterPolicy, api.OperatorPolicy) = ("reader", "writer", "operator");
             api.RefuseWrite = (_, key) => key.StartsWith("theirs/", StringComparison.Ordinal) ? "It is theirs." : null;
+            api.GetStatus = GetStatusAsync;
         });
         app.MapGet("/own", () => new { OwnName = 1 });
         app.MapGet("/own/failure", string () => throw new NoQuorumException("None."));
         app.MapGet("/own/problem", string () => throw new NoQuorumException("None.")).WithWriteOnceProblems();
+        app.MapWriteOnceApi("/local", api => (api.TrustLocalhost, api.GetStatus) = (true, GetStatusAsync)).AllowAnonymous();
         await app.StartAsync();
+
+        static void Closed(WriteOnceApiOptions api) => (api.TrustLocalhost, api.GetStatus) = (false, GetStatusAsync);
     }
 
     public async ValueTask DisposeAsync()
@@ -70,6 +79,25 @@ public class Application : IAsyncLifetime
             await _application.DisposeAsync();
         }
         GC.SuppressFinalize(this);
+    }
+
+    private static Task<ClusterStatus> GetStatusAsync(CancellationToken token)
+    {
+        var problem = new ClusterProblem
+        {
+            Name = "stream-failures",
+            Subject = $"events/{Secret}",
+            Since = DateTimeOffset.UnixEpoch,
+            Silos = ["n1"],
+            Detail = Secret,
+            Remedy = Secret,
+        };
+        var node = new NodeStatus
+        {
+            Name = "n1",
+            Sync = new() { Detail = Secret },
+        };
+        return Task.FromResult(new ClusterStatus { Nodes = [node], Problems = [problem] });
     }
 
     private sealed class Roles(IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory loggers, UrlEncoder encoder)

@@ -58,39 +58,56 @@ public sealed class MappedApiTests(Application application) : IClassFixture<Appl
     }
 
     [Theory]
-    [InlineData("Production", "", "MapWriteOnceApi(\"/api\", api => api.TrustLocalhost = true)", null)]
-    [InlineData("Staging", "in a group", "TrustLocalhost = true", null)]
-    [InlineData("Production", "in an open group", null, "OperatorPolicy")]
-    [InlineData("Production", "trusting", null, null)]
-    [InlineData("Development", "", null, null)]
-    public async Task An_api_that_would_admit_no_caller_fails_the_start(string environment, string how, string? refusal, string? warning)
+    [InlineData("Production", "", "ReaderPolicy WriterPolicy OperatorPolicy")]
+    [InlineData("Staging", "in a group", "ReaderPolicy WriterPolicy OperatorPolicy")]
+    [InlineData("Production", "in an open group", "OperatorPolicy")]
+    [InlineData("Production", "in a group with a login", "OperatorPolicy")]
+    [InlineData("Production", "for operators", "ReaderPolicy WriterPolicy")]
+    public async Task A_role_that_would_admit_no_caller_fails_the_start(string environment, string how, string options)
     {
-        var (builder, log) = (WebApplication.CreateBuilder(new WebApplicationOptions { EnvironmentName = environment }), new LogLines());
-        builder.Logging.ClearProviders().AddProvider(log);
-        builder.WebHost.UseUrls("http://127.0.0.1:0");
-        builder.Services.AddSingleton<IRegisters>(new MemoryRegisters());
-        await using var app = builder.Build();
-        app.MapGet("/before", () => "");
-        var group = app.MapGroup("");
-        (how.EndsWith("group", StringComparison.Ordinal) ? group : (IEndpointRouteBuilder)app).MapWriteOnceApi("/api", api =>
-            api.TrustLocalhost = how == "trusting"
+        await using var app = NewApplication(environment, how, trustLocalhost: null);
+
+        var failure = (await Assert.ThrowsAnyAsync<Exception>(() => app.StartAsync())).GetBaseException();
+
+        Assert.Equal(
+            [
+                .. options.Split(' ').Select(option => $"api.{option} = \"POLICY\""),
+                "api.TrustLocalhost = true",
+                "api.TrustLocalhost = false",
+            ],
+            failure.Message.Split('\n').Skip(1).Select(line => line.Split(';')[0].Trim())
         );
-        if (how == "in an open group")
-            group.AllowAnonymous();
+    }
 
-        var failure = await Record.ExceptionAsync(() => app.StartAsync());
-
-        if (refusal is not null)
-        {
-            Assert.Contains(refusal, failure?.Message, StringComparison.Ordinal);
-            return;
-        }
-        Assert.Null(failure);
-        Assert.Equal(404, (await RawRequest.SendAsync(new Uri(app.Urls.First()), ["GET /api/registers/a HTTP/1.1"], "")).Status);
-        var warnings = log.All.Where(line => line.Category == "Actors.AspNetCore").Select(line => line.Text).ToList();
-        Assert.Equal(warning is null ? 0 : 1, warnings.Count);
-        Assert.All(warnings, text => Assert.Contains(warning!, text, StringComparison.Ordinal));
+    /// <summary>An admitted operator gets 404, because this application is no silo.</summary>
+    [Theory]
+    [InlineData("Production", "", true, 404, 404)]
+    [InlineData("Production", "in an open group", true, 404, 404)]
+    [InlineData("Production", "in an open group", false, 404, 403)]
+    [InlineData("Development", "", null, 404, 404)]
+    [InlineData("Development", "in an open group", false, 404, 403)]
+    public async Task The_application_says_whether_localhost_counts(string environment, string how, bool? trust, int read, int backup)
+    {
+        await using var app = NewApplication(environment, how, trust);
+        await app.StartAsync();
+        var root = new Uri(app.Urls.First());
+        Assert.Equal(read, (await RawRequest.SendAsync(root, ["GET /api/registers/a HTTP/1.1"], "")).Status);
+        Assert.Equal(backup, (await RawRequest.SendAsync(root, ["POST /api/cluster/backups HTTP/1.1"], "")).Status);
         await app.StopAsync();
+    }
+
+    [Theory]
+    [InlineData("/group", "Role: customer", false)]
+    [InlineData("/open", "Accept: */*", false)]
+    [InlineData("/roles", "Role: reader writer", false)]
+    [InlineData("/roles", "Role: reader operator", true)]
+    [InlineData("/local", Elsewhere, false)]
+    [InlineData("/local", "Accept: */*", true)]
+    public async Task Only_operators_get_the_details_of_problems(string prefix, string header, bool isOperator)
+    {
+        var (status, answer) = await SendAsync($"GET {prefix}/cluster", "", header);
+        Assert.True(status == 200 && answer.Contains("stream-failures", StringComparison.Ordinal), answer);
+        Assert.Equal(isOperator, answer.Contains(Application.Secret, StringComparison.Ordinal));
     }
 
     /// <summary>An admitted operator gets 404, because this application is no silo.</summary>
@@ -197,6 +214,25 @@ public sealed class MappedApiTests(Application application) : IClassFixture<Appl
             Assert.Throws<InvalidOperationException>(() => empty.MapWriteOnceApi()).Message,
             StringComparison.Ordinal
         );
+    }
+
+    private static WebApplication NewApplication(string environment, string how, bool? trustLocalhost)
+    {
+        var builder = WebApplication.CreateBuilder(new WebApplicationOptions { EnvironmentName = environment });
+        builder.Logging.ClearProviders();
+        builder.WebHost.UseUrls("http://127.0.0.1:0");
+        builder.Services.AddSingleton<IRegisters>(new MemoryRegisters());
+        var app = builder.Build();
+        app.MapGet("/before", () => "");
+        var group = app.MapGroup("");
+        (how.Contains("group", StringComparison.Ordinal) ? group : (IEndpointRouteBuilder)app).MapWriteOnceApi("/api", api =>
+            (api.TrustLocalhost, api.OperatorPolicy) = (trustLocalhost, how == "for operators" ? "operators" : null)
+        );
+        if (how == "in an open group")
+            group.AllowAnonymous();
+        if (how == "in a group with a login")
+            group.RequireAuthorization();
+        return app;
     }
 
     private Task<(int Status, string Answer)> SendAsync(string call, string body = "", params string[] headers) =>
