@@ -242,5 +242,5 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
             ]
         );
 
-    private string CommandFor(string verb, string[] arguments) => NextCommand.Of(parsed, ["state", verb, .. arguments]);
+    private string CommandFor(string verb, string[] arguments) => NextCommand.Of(parsed, ["state", .. verb.Split(' '), .. arguments]);
 }
