@@ -113,8 +113,9 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
         var isFlag = bool.TryParse(value, out var isOn);
         if (isFlag ? isOn : !string.IsNullOrEmpty(value))
             DistributedDirectory.AddTo(builder, isFlag ? null : value);
-        if (section.Time(nameof(GrainDirectoryOptions.RangeLeaseDuration)) is { } lease)
-            builder.Configure<GrainDirectoryOptions>(options => options.RangeLeaseDuration = lease);
+        builder.Configure<GrainDirectoryOptions>(options =>
+            options.RangeLeaseDuration = section.Time(nameof(options.RangeLeaseDuration)) ?? options.RangeLeaseDuration
+        );
     }
 
     /// <summary>A section without a ProviderType may be meant for another provider, so all its keys must be known.</summary>

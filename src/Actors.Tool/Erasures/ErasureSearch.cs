@@ -133,7 +133,7 @@ internal sealed class ErasureSearch(
         }
         catch (RefusedException refusal) when (refusal.IsNotFound)
         {
-            _plan.Left.Add("The locks and logs are not searched, because the node runs 0.9. Name an upgraded node in --node.");
+            _plan.Left.Add("The locks and logs are not searched, because the node runs 0.9 or earlier. Name a later one in --node.");
         }
     }
 

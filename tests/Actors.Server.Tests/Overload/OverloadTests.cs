@@ -236,7 +236,8 @@ public sealed class OverloadTests
             var inTime = LateRounds.Value is not { } left || left.Value-- <= 0;
             return Task.FromResult<IReadOnlyList<NodeView>>([View("n1", true), View("n2", inTime), View("n3", inTime)]);
 
-            static NodeView View(string node, bool answers) => new(node, answers, answers ? null : "Timeout.", null, null);
+            // A missing view would be replaced by the node's answer on the cluster transport, which this fake does not delay.
+            static NodeView View(string node, bool isInTime) => new(node, Answers: true, isInTime ? null : "Timeout.", null, null);
         }
 
         public Task<IReadOnlyList<AcceptorView>> GetAcceptorsAsync(RegisterKey key, CancellationToken cancellationToken) =>
