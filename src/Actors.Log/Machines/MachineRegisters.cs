@@ -8,6 +8,8 @@ namespace Actors.Log.Machines;
 /// <summary>All registers of a machine: the log of its commands, its snapshots, and the hashes of its states.</summary>
 internal sealed class MachineRegisters(IRegisters registers, string name, StateMachineOptions options, ILogger? logger = null)
 {
+    private volatile Proposal? _fields;
+
     public LogSlots Log { get; } = new(registers, name, logger: logger);
 
     public SnapshotStore Snapshots { get; } =
@@ -19,16 +21,18 @@ internal sealed class MachineRegisters(IRegisters registers, string name, StateM
     public TrimVeto Veto { get; } = new(new LogSlots(registers, $"{name}/whole"), options.SnapshotDistance);
 
     /// <summary>Whether commands and hashes may have public fields. A replica of 0.9 ignores fields, and would compute another state. So
-    /// the first process to ask decides it permanently: yes, unless the log has begun without that decision.</summary>
+    /// the first process to ask decides it permanently: yes, unless the log has begun without that decision. Ask before each append,
+    /// and no earlier: a cluster that has only been read can still be restored.</summary>
     /// <exception cref="RegisterException">There was no answer.</exception>
-    public async Task<bool> AllowsFieldsAsync(CancellationToken cancellationToken)
+    public async ValueTask<bool> AllowsFieldsAsync(CancellationToken cancellationToken)
     {
-        var choice = Log.Of($"{name}/fields");
-        if (await choice.ReadAsync(0, cancellationToken).ConfigureAwait(false) is not { } winner)
+        if (_fields is not { } winner)
         {
             var isNew = await Log.ReadAsync(0, cancellationToken).ConfigureAwait(false) is null;
             var own = new RegisterValue(isNew ? "true"u8.ToArray() : "false"u8.ToArray(), "application/json");
-            winner = await choice.DecideAsync(0, new(ProposalId.New(), own), cancellationToken).ConfigureAwait(false);
+            _fields = winner = await Log.Of($"{name}/fields")
+                .DecideAsync(0, new(ProposalId.New(), own), cancellationToken)
+                .ConfigureAwait(false);
         }
         return winner.Value.Bytes.Span.SequenceEqual("true"u8);
     }
@@ -94,9 +98,6 @@ internal sealed record MachineHost(
 )
 {
     public string Name => Registers.Log.Name;
-
-    /// <inheritdoc cref="MachineRegisters.AllowsFieldsAsync" path="/summary"/>
-    public bool AllowsFields { get; init; }
 
     public ILogger Logger => Registers.Log.Logger;
 

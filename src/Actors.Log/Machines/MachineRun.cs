@@ -82,9 +82,6 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
 
     public LogDriver Driver { get; }
 
-    /// <inheritdoc cref="MachineHost.AllowsFields"/>
-    public bool AllowsFields => _host.AllowsFields;
-
     /// <inheritdoc cref="MachineHealth.Misfit"/>
     public Exception? Misfit => _health.Misfit;
 
@@ -124,6 +121,12 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
         CancellationToken cancellationToken
     )
     {
+        // The start itself appends later rules, and the mark of a restore.
+        if (
+            !host.IsOwn
+            && (host.Version > 1 || await host.Registers.Log.ReadRestoreMarkAsync(cancellationToken).ConfigureAwait(false) is not null)
+        )
+            await host.Registers.AllowsFieldsAsync(cancellationToken).ConfigureAwait(false);
         for (var attempt = 1; ; attempt++)
         {
             var run = await LoadAsync(host, rules, cancellationToken).ConfigureAwait(false);
@@ -306,7 +309,9 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
             if (!await IsWantedAsync().ConfigureAwait(false))
                 return;
             // Before a hash is decided: a corrected class has another hash, and would diverge from it when it replays the log.
-            var (ofBody, ofHash) = new SnapshotJson<TState, TResult>(_host).Choose(body);
+            var (ofBody, ofHash) = await new SnapshotJson<TState, TResult>(_host)
+                .ChooseAsync(body, cancellationToken)
+                .ConfigureAwait(false);
             var hash = await StateHash.OfAsync(body.State, ofHash, cancellationToken).ConfigureAwait(false);
             var (isFirst, agreed) = await _host.Registers.Comparison.AgreeAsync(next, hash, cancellationToken).ConfigureAwait(false);
             if (agreed != hash)

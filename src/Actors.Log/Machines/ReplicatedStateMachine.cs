@@ -65,17 +65,19 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
         _registers = new MachineRegisters(registers, name, _options, loggers?.CreateLogger(typeof(ReplicatedStateMachine<,,>).Namespace!));
         _commands = new(_registers.Log.Gate, name, options.Log.CallTime);
         _queries = new(_registers.Log.Gate, options.Log.CallTime, $"State machine '{name}'");
-        _running = new(async token =>
-        {
-            int[] formats = [.. OwnRules?.Select(rules => rules.Format) ?? LaterRules.Select(_ => 0)];
-            var host = new MachineHost(_registers, _options, formats, IsOwn, _time)
-            {
-                AllowsFields = !IsOwn && await _registers.AllowsFieldsAsync(token).ConfigureAwait(false),
-            };
-            return await MachineRun<TState, TResult>
-                .StartAsync(host, new(initial, Apply, Upgraded, Loaded, Role, IsPatient, Limit), token)
-                .ConfigureAwait(false);
-        });
+        _running = new(token =>
+            MachineRun<TState, TResult>.StartAsync(
+                new MachineHost(
+                    _registers,
+                    _options,
+                    [.. OwnRules?.Select(rules => rules.Format) ?? LaterRules.Select(_ => 0)],
+                    IsOwn,
+                    _time
+                ),
+                new MachineRules<TState, TResult>(initial, Apply, Upgraded, Loaded, Role, IsPatient, Limit),
+                token
+            )
+        );
 
         (TState, TResult) Apply(TState state, ReadOnlyMemory<byte> command, int version) =>
             RestoreMark.Find(command.Span) is { } least
@@ -171,7 +173,7 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
         using var turn = await _commands.EnterAsync(id, payload.Length, cancellationToken).ConfigureAwait(false);
         try
         {
-            if (form != _json.Given && !(await RunAsync(turn.Token).ConfigureAwait(false)).AllowsFields)
+            if (!IsOwn && !await _registers.AllowsFieldsAsync(turn.Token).ConfigureAwait(false) && form != _json.Given)
                 throw FieldsRefusal(command);
             return await SendAsync(payload, id, renews: null, turn.Token).ConfigureAwait(false);
         }

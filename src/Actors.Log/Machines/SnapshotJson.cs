@@ -14,11 +14,15 @@ internal sealed class SnapshotJson<TState, TResult>(MachineHost host)
 
     /// <summary>The options for a snapshot, and for the hash of its state. Each has public fields only if it needs them.</summary>
     /// <exception cref="ArgumentException">The state or a result would not read back equal.</exception>
-    public (JsonSerializerOptions OfBody, JsonSerializerOptions OfHash) Choose(SnapshotBody<TState, TResult> body)
+    public async Task<(JsonSerializerOptions OfBody, JsonSerializerOptions OfHash)> ChooseAsync(
+        SnapshotBody<TState, TResult> body,
+        CancellationToken cancellationToken
+    )
     {
         if (host.IsOwn || FormOf(body) is var form && form == Json.Given)
             return (host.Options.Json, host.Options.Json);
-        return (form.Options, host.AllowsFields ? FormOf(body.State).Options : host.Options.Json);
+        var hashesFields = await host.Registers.AllowsFieldsAsync(cancellationToken).ConfigureAwait(false);
+        return (form.Options, hashesFields ? FormOf(body.State).Options : host.Options.Json);
     }
 
     /// <summary>Reads a snapshot.</summary>
@@ -35,7 +39,7 @@ internal sealed class SnapshotJson<TState, TResult>(MachineHost host)
     )
     {
         var body = await UnpackAsync(host.IsOwn ? host.Options.Json : Json.Widest.Options).ConfigureAwait(false);
-        if (host.IsOwn || host.AllowsFields || Json.Widest.IsPlain(typeof(TState)) || await HasHashAsync(body).ConfigureAwait(false))
+        if (host.IsOwn || Json.Widest.IsPlain(typeof(TState)) || await HasHashAsync(body).ConfigureAwait(false))
             return body;
         // Up to 0.9, a snapshot could have properties that no reader sets. Only the hash tells that from a changed class.
         try

@@ -81,6 +81,15 @@ public sealed class MachineValueTests
         Assert.Contains(StateHash.Of(new("{}"u8.ToArray())), Encoding.UTF8.GetString(hash.Bytes.Span), StringComparison.Ordinal);
     }
 
+    /// <summary>A cluster with a register is in use, and refuses a restore.</summary>
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_machine_that_is_only_read_decides_nothing()
+    {
+        await using var machine = Summing();
+        await machine.QueryAsync(Token);
+        Assert.Empty(_silo.Registers.Decided);
+    }
+
     private async Task<bool> HasFailedAsync() =>
         (await _silo.Machines.FindProblemsAsync(Token)).Any(problem =>
             problem.Detail.Contains("snapshot failed", StringComparison.Ordinal)

@@ -38,7 +38,11 @@ public sealed class CertificatesCommandTests : IDisposable
         Assert.Equal(0, await RunAsync("node", "n1"));
         foreach (var cluster in (string[])["actors", "default"])
             Assert.Null(Files("n1").ProblemOf(cluster, ClusterRole.Node, "n1"));
-        Assert.Contains("init --id shop --directory", Files("n1").ProblemOf("shop", ClusterRole.Node, "n1"), StringComparison.Ordinal);
+        Assert.Contains(
+            "init --id CLUSTER_ID --directory",
+            Files("n1").ProblemOf("shop", ClusterRole.Node, "n1"),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
