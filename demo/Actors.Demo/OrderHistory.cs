@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json;
 using Actors.Log;
 using Actors.Protocol.Log;
 
@@ -29,7 +30,8 @@ public sealed class OrderHistory(IRegisters registers, TimeProvider time) : IAsy
     private static readonly TimeSpan PauseMin = TimeSpan.FromMilliseconds(100),
         PauseMax = TimeSpan.FromSeconds(5);
 
-    private readonly IReplicatedLog<OrderEvent> _log = registers.Log<OrderEvent>(LogName, json: DemoJson.Options);
+    // Other code can append any JSON, at which a log of events would fail.
+    private readonly IReplicatedLog<JsonElement> _log = registers.Log<JsonElement>(LogName);
     private readonly OncePerKey<string> _recording = new(RememberedMax);
     private readonly CancellationTokenSource _stopping = new();
     private int _waiting;
@@ -107,7 +109,8 @@ public sealed class OrderHistory(IRegisters registers, TimeProvider time) : IAsy
                 return;
             if (now.Since <= ticket.Since + EntryWindow.DefaultSlots)
             {
-                await _log.AppendAsync(each, now with { Since = ticket.Since }, stopping).ConfigureAwait(false);
+                var entry = JsonSerializer.SerializeToElement(each, DemoJson.Options);
+                await _log.AppendAsync(entry, now with { Since = ticket.Since }, stopping).ConfigureAwait(false);
                 return;
             }
             // To find the event takes thousands of reads. If another caller has found it, the next register says so.
@@ -158,14 +161,23 @@ public sealed class OrderHistory(IRegisters registers, TimeProvider time) : IAsy
     }
 
     /// <summary>The slots with their sound events. Slots without one are left out.</summary>
-    private static async IAsyncEnumerable<LogSlot<OrderEvent>> SoundAsync(IAsyncEnumerable<LogSlot<OrderEvent>> slots)
+    private static async IAsyncEnumerable<LogSlot<OrderEvent>> SoundAsync(IAsyncEnumerable<LogSlot<JsonElement>> slots)
     {
         await foreach (var slot in slots.ConfigureAwait(false))
-            if (slot.Entries.Where(OrderEvent.IsSound).ToList() is { Count: > 0 } entries)
-                yield return slot with
-                {
-                    Entries = entries,
-                };
+            if (slot.Entries.Select(EventOf).OfType<OrderEvent>().Where(OrderEvent.IsSound).ToList() is { Count: > 0 } entries)
+                yield return new(slot.Slot, entries);
+    }
+
+    private static OrderEvent? EventOf(JsonElement entry)
+    {
+        try
+        {
+            return entry.Deserialize<OrderEvent>(DemoJson.Options);
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
     }
 
     /// <summary>The same id at every caller: the first 16 bytes of a SHA-256.</summary>
