@@ -68,8 +68,11 @@ public sealed class ValueZooTests
 
         await using (var machine = Machine())
         {
-            while (!HasSnapshot() && !(await silo.Machines.FindProblemsAsync(Token)).Any(each => each.Detail.Contains("failed")))
+            for (var i = 0; i < Distance; i++)
                 await machine.ExecuteAsync(0, Token);
+            await Eventually.IsAsync("a snapshot was tried", async () =>
+                HasSnapshot() || await silo.Machines.FindProblemsAsync(Token) is not []
+            );
             Assert.Equal(isKept, HasSnapshot());
         }
         await using var restarted = Machine();

@@ -23,8 +23,9 @@ public sealed class MachineValueTests
         var count = 0L;
         await using (var machine = Counting())
         {
-            while (count < 100 || (Snapshots == 0 && !await HasFailedAsync()))
+            while (count < 100)
                 count = await machine.ExecuteAsync(0, Token);
+            await Eventually.IsAsync("a snapshot was tried", async () => Snapshots > 0 || await HasFailedAsync());
             var problem = Assert.Single(await _silo.Machines.FindProblemsAsync(Token));
             Assert.Equal((ProblemNames.MachineWithoutSnapshots, "machine"), (problem.Kind, problem.Subject));
             Assert.Contains("Member 'State.Count' has no public setter", problem.Detail, StringComparison.Ordinal);
@@ -39,8 +40,7 @@ public sealed class MachineValueTests
     {
         var count = 0L;
         await using (var earlier = Counting(isChecked: false))
-            while (Snapshots == 0)
-                count = await earlier.ExecuteAsync(0, Token);
+            count = await FillUntilSnapshotAsync(() => earlier.ExecuteAsync(0, Token));
 
         await using var machine = Counting();
 
@@ -55,9 +55,8 @@ public sealed class MachineValueTests
         await using (var machine = Summing())
         {
             id = await machine.NewIdAsync(cancellationToken: Token);
-            last = await machine.ExecuteAsync(("ada", 120), id, Token);
-            while (Snapshots == 0)
-                last = await machine.ExecuteAsync(("bob", 1), Token);
+            await machine.ExecuteAsync(("ada", 120), id, Token);
+            last = await FillUntilSnapshotAsync(() => machine.ExecuteAsync(("bob", 1), Token));
         }
         await using var restarted = Summing();
         Assert.Equal(last, (await restarted.QueryAsync(Token)).State);
@@ -75,8 +74,7 @@ public sealed class MachineValueTests
 
         Assert.Contains("Member 'Item1' is a field that the JSON leaves out", refusal.Message, StringComparison.Ordinal);
         await earlier.DisposeAsync();
-        while (Snapshots == 0)
-            await machine.ExecuteAsync(default, Token);
+        await FillUntilSnapshotAsync(() => machine.ExecuteAsync(default, Token));
         var hash = _silo.Registers.Decided.First(each => each.Key.Value.Contains("/states/")).Value.Value;
         Assert.Contains(StateHash.Of(new("{}"u8.ToArray())), Encoding.UTF8.GetString(hash.Bytes.Span), StringComparison.Ordinal);
     }
@@ -88,6 +86,15 @@ public sealed class MachineValueTests
         await using var machine = Summing();
         await machine.QueryAsync(Token);
         Assert.Empty(_silo.Registers.Decided);
+    }
+
+    /// <returns>The last result.</returns>
+    private async Task<T> FillUntilSnapshotAsync<T>(Func<Task<T>> execute)
+    {
+        for (var i = 0; i < Often.SnapshotDistance; i++)
+            await execute();
+        await Eventually.IsAsync("there is a snapshot", () => Task.FromResult(Snapshots > 0));
+        return await execute();
     }
 
     private async Task<bool> HasFailedAsync() =>
