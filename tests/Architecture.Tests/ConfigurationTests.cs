@@ -150,6 +150,7 @@ public sealed partial class ConfigurationTests
             // All settings are read before the missing ones are reported.
             _ = Record.Exception(() => host.Services.GetRequiredService<IOptions<WriteOnceNodeOptions>>().Value);
             _ = Record.Exception(() => host.Services.GetRequiredService<IOptionsMonitor<WriteOnceGrainStorageOptions>>().Get("NAME"));
+            _ = host.Services.GetRequiredService<IOptions<GrainDirectoryOptions>>().Value;
         }
         var client = new AskedSettings(cluster);
         using (var host = Build(client, builder => builder.UseOrleansClient()))
