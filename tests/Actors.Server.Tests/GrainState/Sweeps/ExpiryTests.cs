@@ -183,6 +183,8 @@ public sealed class ExpiryTests(SweptCluster cluster) : IDisposable
                 new("Orleans:GrainStorage:carts:ProviderType", "WriteOnce"),
                 new("Orleans:GrainStorage:carts:ExpireAfter", expireAfter),
                 new("Orleans:GrainStorage:carts:MoveFrom", moveFrom),
+                // A relative directory would be refused if another clone has run this test.
+                new(isNode ? "Orleans:Clustering:DataDirectory" : "Unused", Path.GetFullPath("data/localhost")),
             ]
         );
         var validator = ActivatorUtilities.CreateInstance<GrainState.WriteOnceGrainStorageOptionsValidator>(host.Services, "carts");
