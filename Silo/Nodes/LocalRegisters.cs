@@ -67,7 +67,7 @@ internal sealed class LocalRegisters(
         )?.Value
         ?? 0;
 
-    public int Format => nodes.All.Max(node => node.Services?.Registers.Format) ?? FormatRange.V3;
+    public int Format => nodes.All.Max(node => node.Services?.Registers.Format) ?? FormatRange.Present.Min;
 
     public RunningMachines Machines => machines;
 

@@ -132,19 +132,12 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
         var asked = RangeCodec.Encode(request);
         try
         {
-            return PageCodec.Decode(await AskAsync(ReadAtAsync, cancellationToken).ConfigureAwait(false));
+            return PageCodec.Decode(await AskAsync(node => node.ReadRangeAsync(asked), cancellationToken).ConfigureAwait(false));
         }
         catch (TimeoutException exception)
         {
             throw new NoQuorumException(exception.Message, inner: exception);
         }
-
-        async Task<byte[]> ReadAtAsync(IClientEndpointGrain node) =>
-            // Nodes without a cluster transport stay in epoch 0, and in the first format.
-            _proposers.Format < FormatRange.V10
-            && await node.HandshakeAsync().ConfigureAwait(false) is { Epoch: > 0, Format: < FormatRange.V10 and var format }
-                ? throw RangeRequest.TooEarly(format)
-                : await node.ReadRangeAsync(asked).ConfigureAwait(false);
     }
 
     /// <inheritdoc/>
@@ -176,14 +169,14 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
 
     bool ILogRegisters.AllowsPurges => true;
 
-    bool ILogRegisters.ReadsLast => _proposers.Format >= FormatRange.V10;
+    bool ILogRegisters.ReadsLast => true;
 
     async Task<Outcome> ILogRegisters.ReadLastAsync(SlotKey log, CancellationToken cancellationToken)
     {
         try
         {
             var proposer = await _proposers.GetAsync(log.Key, cancellationToken).ConfigureAwait(false);
-            return proposer is { Format: >= FormatRange.V10 }
+            return proposer is not null
                 ? await proposer.ReadLastAsync(log, _timeout, cancellationToken).ConfigureAwait(false)
                 : Outcome.NoLastSlot;
         }

@@ -45,7 +45,7 @@ internal sealed class ClusterProposer : ILogPeers, IDisposable
     )
     {
         (_waits, _time, _decided) = (endpoint.Waits, time, new SharedDecisions((key, winner) => _relayed?.OnDecided(key, winner)));
-        if (_waits is not null && handshake.Format >= FormatRange.V10)
+        if (_waits is not null)
         {
             var nodes = new RelayNodes(route => GreetAsync(routes(route), handshake.Fingerprint), time);
             _relayed = new RelayListener(nodes, _decided, LookAsync, End, time, logger);

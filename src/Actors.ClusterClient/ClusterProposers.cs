@@ -30,7 +30,7 @@ internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimePr
     public ClusterProposer? Current => !_isDisposed && Volatile.Read(ref _current) is { IsOver: false } proposer ? proposer : null;
 
     /// <summary>The format that the cluster is known to have reached. Asks no node.</summary>
-    public int Format => Current?.Format ?? FormatRange.V3;
+    public int Format => Current?.Format ?? FormatRange.Present.Min;
 
     /// <inheritdoc cref="ILogRegisters.Ended"/>
     public CancellationToken Ended => _ended.Token;

@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using Actors.ClusterClient.Relay;
 using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Upgrades;
 
 namespace Actors.ClusterClient;
 
@@ -23,13 +24,13 @@ internal interface IClientEndpointGrain : IGrainWithIntegerKey
     [Alias("process")]
     Task<BatchAnswer> ProcessAsync(string fingerprint, string to, [Immutable] byte[] batch);
 
-    /// <summary>Waits for decisions at this node. From <see cref="FormatRange.V10"/> on: earlier nodes lack the method.</summary>
+    /// <summary>Waits for decisions at this node.</summary>
     /// <param name="fingerprint">See <see cref="Handshake.Fingerprint"/>.</param>
     /// <param name="request">What the client waits for.</param>
     [Alias("relay"), ResponseTimeout("00:00:30")]
     Task<RelayAnswer> RelayAsync(string fingerprint, RelayRequest request);
 
-    /// <summary>Reads one page of a list from a quorum. Only from <see cref="FormatRange.V10"/> on.</summary>
+    /// <summary>Reads one page of a list from a quorum.</summary>
     /// <param name="request">In the form of <see cref="Protocol.Node.Listing.RangeCodec"/>.</param>
     [Alias("range")]
     Task<byte[]> ReadRangeAsync([Immutable] byte[] request);
@@ -70,7 +71,7 @@ internal sealed record Handshake(
     [property: Id(2)] IReadOnlyList<string> Nodes,
     [property: Id(3)] int Acceptors,
     [property: Id(4)] long Epoch = 0,
-    [property: Id(5)] int Format = FormatRange.V3,
+    [property: Id(5)] int Format = EarlierFormats.Unnamed,
     [property: Id(6)] int? Remaining = null,
     [property: Id(7)] string? Direct = null,
     [property: Id(8), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyDictionary<string, string>? Zones = null,

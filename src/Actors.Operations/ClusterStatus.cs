@@ -8,21 +8,12 @@ namespace Actors.Operations;
 /// <summary>A cluster as one of its nodes sees it.</summary>
 public sealed record ClusterStatus
 {
-    /// <summary>Null from a node of a release that has no such list.</summary>
-    private readonly IReadOnlyList<ClusterProblem>? _problems;
-
-    /// <summary>Null from a node before 0.6.</summary>
-    private readonly IReadOnlyList<string>? _earlierClients;
-
-    /// <summary>Null from a node before 0.8.</summary>
-    private readonly IReadOnlyDictionary<string, string>? _guestHosts;
-
     /// <summary>What needs attention on any node or guest: of each name the 10 oldest problems. The most harmful names come first, and
     /// notices last. The list may be some seconds old. A silo that could not be asked is a problem itself.</summary>
     public IReadOnlyList<ClusterProblem> Problems
     {
-        get => _problems ?? [NotTold];
-        init => _problems = value;
+        get => field ?? [];
+        init;
     }
 
     /// <summary>By name, how many problems there are beside those in <see cref="Problems"/>, counted up to 10,000.</summary>
@@ -40,21 +31,10 @@ public sealed record ClusterStatus
 
     internal ProblemList ProblemList => new(Problems, MoreProblems);
 
-    private ClusterProblem NotTold =>
-        new()
-        {
-            Name = ProblemNames.ProblemsUnknown,
-            Subject = "all silos",
-            Since = Nodes.Min(node => node.VotesSince) ?? DateTimeOffset.UtcNow,
-            Silos = [],
-            Detail = "The node that was asked runs release 0.4 or earlier, which has no list of problems.",
-            Remedy = FormatRange.UpgradeSteps,
-        };
-
-    /// <summary>The version of this library on the node that was asked. Null from nodes before 0.9.</summary>
+    /// <summary>The version of this library on the node that was asked.</summary>
     public string? Version { get; init; }
 
-    /// <summary>Whether the node that was asked is a server, which runs no application. False from nodes before 0.9.</summary>
+    /// <summary>Whether the node that was asked is a server, which runs no application.</summary>
     public bool IsFromServer { get; init; }
 
     /// <summary>Whether servers run without a guest.</summary>
@@ -126,8 +106,8 @@ public sealed record ClusterStatus
     /// separated by commas. Empty from nodes before 0.8.</summary>
     public IReadOnlyDictionary<string, string> GuestHosts
     {
-        get => _guestHosts ?? ReadOnlyDictionary<string, string>.Empty;
-        init => _guestHosts = value;
+        get => field ?? ReadOnlyDictionary<string, string>.Empty;
+        init;
     }
 
     /// <summary>The guests that run an earlier release. The next format waits until they have stopped.</summary>
@@ -141,8 +121,8 @@ public sealed record ClusterStatus
     /// address, after the name in its certificate; or <c>via n1</c> for clients that reach that node only through a gateway.</summary>
     public IReadOnlyList<string> EarlierClients
     {
-        get => _earlierClients ?? [];
-        init => _earlierClients = value;
+        get => field ?? [];
+        init;
     }
 
     /// <summary>Until when the next format waits for the stopped application of servers, which may return with an earlier release. Null if
@@ -216,14 +196,7 @@ public sealed record ClusterStatus
     internal bool IsFormatDue => LatestFormat > Format && !FormatHeld && FormatWaitsFor.Count == 0;
 
     /// <summary>Whether another node runs a later release than the node that was asked, which may then ignore its reports.</summary>
-    internal bool IsFromEarlierNode => (_earlierClients is null && LatestFormat >= FormatRange.V14) || LaterNodes.Count > 0;
-
-    /// <summary>The nodes of a later release than the node that was asked. Before 0.9, only its members tell that release.</summary>
-    internal IReadOnlyList<NodeStatus> LaterNodes =>
-        [.. Nodes.Where(node => ReleaseOf(node.Version) > (ReleaseOf(Version) ?? new(0, KnowsProbes ? 8 : 7)))];
-
-    /// <summary>Whether the node that was asked runs 0.8 or later. An earlier one counts on nodes that the others cannot reach.</summary>
-    internal bool KnowsProbes => _guestHosts is not null;
+    internal bool IsFromEarlierNode => Nodes.Any(node => ReleaseOf(node.Version) > ReleaseOf(Version));
 
     private int? LatestFormat => Nodes.Max(node => node.LatestFormat);
 

@@ -17,12 +17,10 @@ internal sealed partial class PaxosNode
     public Task<Outcome> ReadAsync(RegisterKey key, CancellationToken cancellationToken) =>
         CallAsync(Proposer, key, null, cancellationToken);
 
-    /// <summary>See <see cref="ProposerEngine.ReadLast"/>. Before its format, the outcome is a guess from this node's own store.</summary>
+    /// <summary>See <see cref="ProposerEngine.ReadLast"/>.</summary>
     /// <exception cref="NodeStoppedException">The node has stopped.</exception>
     public Task<Outcome> ReadLastAsync(SlotKey log, CancellationToken cancellationToken)
     {
-        if (Layout.Format < FormatRange.V10)
-            return Task.FromResult(Outcome.NoLastSlot with { Slot = GuessLastSlot(log) });
         var observed = ObservedCall.BeginLast(Name, log);
         var call = Proposer.ReadLastAsync(log, _settings.OperationTimeout, cancellationToken);
         return observed is null ? call : observed.EndAsync(call);
@@ -51,17 +49,4 @@ internal sealed partial class PaxosNode
 
     /// <summary>Has every node forget the slots of a log below one, in the background: see <see cref="ProposerEngine.Trim"/>.</summary>
     public void TrimSoon(SlotKey below) => Proposer.Trim(below);
-
-    /// <summary>With more nodes than acceptors, the last slot in one store is mostly an earlier one.</summary>
-    private long GuessLastSlot(SlotKey log)
-    {
-        try
-        {
-            return Layout.Nodes.Count > Layout.Quorums.Acceptors ? -1 : _store.FindLastSlot(new SlotKey(log.Log, FloorOf(log)))?.Slot ?? -1;
-        }
-        catch (StoreException)
-        {
-            return -1;
-        }
-    }
 }

@@ -47,7 +47,7 @@ internal sealed partial class PaxosNode : IDisposable
             new AcceptorEngine(store, start, Layout.Epoch, AwaitedBy(settings.Succession))
             {
                 Keeps = Keeps,
-                Repairs = { Brings = IsRepaired },
+                Repairs = { Brings = Keeps },
             },
             _proposers.OnChosen,
             OnViolated,
@@ -216,8 +216,6 @@ internal sealed partial class PaxosNode : IDisposable
     private Predicate<RegisterKey>? AwaitedBy(Succession? succession) => succession?.AwaitedBy(Name, InheritanceRecord.Of(_store.Read));
 
     private bool Keeps(RegisterKey key) => Layout is var layout && layout.Keeps(layout.IndexOf(Name), key);
-
-    private bool IsRepaired(RegisterKey key) => Layout.Format >= FormatRange.V15 && Keeps(key);
 
     private void OnVoting(string? problem)
     {

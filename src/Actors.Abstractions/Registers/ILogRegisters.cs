@@ -52,14 +52,13 @@ public interface ILogRegisters : IRegisters
 
     /// <summary>Reads one page of a list from the stores of a quorum: see <see cref="RangeMerge.Merge"/>. Writes nothing.</summary>
     /// <exception cref="NoQuorumException">Too few nodes answer.</exception>
-    /// <exception cref="NotSupportedException">The cluster has not reached <see cref="FormatRange.V10"/>.</exception>
     internal Task<StorePage> ReadRangeAsync(RangeRequest request, CancellationToken cancellationToken) =>
         throw RegisterListing.NotImplementedBy(this);
 
     /// <summary>A format that the cluster is known to have reached. Asks no other node. New rules of maps and locks wait for their
     /// format.</summary>
-    /// <value>Default: 3, the first one, which is always right.</value>
-    int Format => FormatRange.V3;
+    /// <value>Default: the first format in which nodes serve, which is always right.</value>
+    int Format => FormatRange.Present.Min;
 
     /// <summary>Whether the log of a cleared state may be deleted, so that its slots are decided anew. Nothing is purged while a silo's
     /// registers say no. A wrapper may say yes if it caches no slot, and passes each <see cref="Outcome"/> on unchanged.</summary>

@@ -66,9 +66,7 @@ internal sealed class BackupJob(IBackupNode node, IProgress<BackupProgress>? pro
     {
         long? total = backup.Size is null ? null : await backup.VerifyAsync(progress, cancellationToken);
         using var pages = await backup.OpenAsync(cancellationToken);
-        // A node of 0.6 knows no drills, and refuses this format.
-        var format = IsDrill ? Math.Max(pages.Header.Format, FormatRange.V15) : pages.Header.Format;
-        var attempt = await node.BeginRestoreAsync(pages.Header.Id, format, IsDrill, cancellationToken);
+        var attempt = await node.BeginRestoreAsync(pages.Header.Id, pages.Header.Format, IsDrill, cancellationToken);
         var (expiring, work) = (0L, new RestoredWork());
         var registers = await SendAsync(pages, total, progress, RestorePageAsync, cancellationToken);
         if (Verification is not null && !attempt.IsWhole)

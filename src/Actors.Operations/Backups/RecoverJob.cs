@@ -27,7 +27,7 @@ internal sealed class RecoverJob(IReadOnlyList<string> directories, IProgress<Ba
             owner.Nodes,
             owner.Acceptors,
             owner.Epoch,
-            owner.Format ?? FormatRange.V3,
+            owner.Format,
             RecoveryLosses.KeyAt(now).Value
         );
         var written = new Written(await BackupFile.CreateAsync(backup, header, cancellationToken));

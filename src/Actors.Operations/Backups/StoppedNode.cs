@@ -88,7 +88,7 @@ internal sealed class StoppedNode : IBackup, IDisposable
     {
         RequireIntact();
         var owner = StoreOwner.Of(_store.Read) ?? throw new BackupException($"The node of '{_directory}' has never stored anything.");
-        if (FormatRange.Present.Refusal(owner.Format ?? FormatRange.V3) is { } refusal)
+        if (FormatRange.Present.RefusalOfStored(owner.Format) is { } refusal)
             throw new BackupException(refusal);
         if (owner.Nodes.Count > 1)
             throw new BackupException(

@@ -42,7 +42,7 @@ internal sealed class StoresLeft : IDisposable
             )
                 throw new BackupException("A backup was being restored into this cluster. Restore it into a new one.");
             Owner = _owners.Values.MaxBy(owner => owner.Epoch) ?? throw new BackupException("The node has never voted: nothing is left.");
-            if (FormatRange.Present.Refusal(Owner.Format ?? FormatRange.V3) is { } refusal)
+            if (FormatRange.Present.RefusalOfStored(Owner.Format) is { } refusal)
                 throw new BackupException(refusal);
             _generation = StoreGeneration.LatestOf(ReadPages(null));
             Nodes = NodesOf(_stores);

@@ -2,6 +2,7 @@ using Actors.Protocol.Node;
 using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Node.Backups;
 using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Upgrades;
 
 namespace Actors.Operations;
 
@@ -77,7 +78,7 @@ internal sealed class BackupMoment(string path, BackupHeader header, ChainLink? 
     /// <summary>The timeline in the registers of the moment's own file; null if the file lacks it, or is damaged there.</summary>
     public async Task<Timeline?> FindTimelineAsync(CancellationToken cancellationToken)
     {
-        if (Format < FormatRange.V14)
+        if (!EarlierFormats.HasLineages(Format))
             return null;
         try
         {

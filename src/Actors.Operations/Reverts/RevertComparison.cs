@@ -1,5 +1,6 @@
 using Actors.GrainState.Versions;
 using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Upgrades;
 
 namespace Actors.Operations;
 
@@ -18,9 +19,9 @@ internal sealed class RevertComparison(ILiveData data, RevertHeader header, Reve
     public async Task WithAsync(BackupMoment to, BackupMoment? until, BackupMoment? next, UncertainStates? uncertain)
     {
         plan.Tally.Uncertain = uncertain;
-        var hasLineages = to.Format >= FormatRange.V14;
+        var hasLineages = EarlierFormats.HasLineages(to.Format);
         if (!hasLineages && !header.BringBack)
-            Warn($"The backup predates format {FormatRange.V14}: a state that was created anew would get its erased value back.");
+            Warn("The backup is from release 0.5 or earlier: a state that was created anew would get its erased value back.");
         foreach (var query in new[] { header.Query, Generic }.Distinct())
         {
             using var pages = await to.OpenAsync(cancellationToken);

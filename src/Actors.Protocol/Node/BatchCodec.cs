@@ -8,7 +8,7 @@ namespace Actors.Protocol.Node;
 /// The binary form of a request and its answer: the format of the sender's layout (<see cref="FormatRange"/>), for a request the
 /// fingerprint of that layout, the other members of the record, the count of messages or replies, then each of these as in
 /// <see cref="PaxosCodec"/>, with a generation after each key that <see cref="PurgeList.Covers"/>. An answer has the format of its request,
-/// but begins with <see cref="FormatRange.V3"/>.
+/// but begins with <see cref="AnswerTag"/>.
 /// </summary>
 internal static class BatchCodec
 {
@@ -21,6 +21,8 @@ internal static class BatchCodec
 
     /// <summary>Smaller values are sent again with the decision: that saves the acceptor a look at what it holds.</summary>
     public const int ConfirmedFrom = 1024;
+
+    private const byte AnswerTag = 3;
 
     private const int NodeNameBytesMax = 64;
 
@@ -70,7 +72,7 @@ internal static class BatchCodec
         for (var i = 0; i < messages.Count; i++)
         {
             PaxosCodec.Write(output, messages[i].Key);
-            if (HasGeneration(layout, messages[i].Key))
+            if (PurgeList.Covers(messages[i].Key))
                 output.WriteNumber(messages[i].Generation);
             PaxosCodec.Write(
                 output,
@@ -99,7 +101,7 @@ internal static class BatchCodec
     {
         RequireSize(bytes);
         var input = new WireReader(bytes);
-        // Each epoch has one format, so another format means another epoch.
+        // Another format means another epoch, or a silo of an earlier release.
         if (input.ReadByte() is var format && format != layout.Format)
             throw new OtherConfigurationException(
                 $"The sender works in format {format}, and this node in format {layout.Format} since epoch {layout.Epoch}."
@@ -117,7 +119,7 @@ internal static class BatchCodec
         for (var i = 0; i < messages.Length; i++)
         {
             var key = PaxosCodec.ReadKey(ref input);
-            var generation = HasGeneration(layout, key) ? input.ReadNumber() : 0;
+            var generation = PurgeList.Covers(key) ? input.ReadNumber() : 0;
             messages[i] = new RegisterMessage(key, PaxosCodec.ReadMessage(ref input), generation);
         }
         RequireEnd(input);
@@ -130,7 +132,7 @@ internal static class BatchCodec
         var replies = answer.Replies;
         var count = WireSize.Fitting(replies, WireSize.AnswerMax);
         var output = WireBuffer.Take();
-        output.WriteByte(FormatRange.V3);
+        output.WriteByte(AnswerTag);
         Write(output, answer.Mark);
         Write(output, answer.Heard);
         output.WriteNumber(count);
@@ -144,8 +146,8 @@ internal static class BatchCodec
     {
         RequireSize(bytes);
         var input = new WireReader(bytes);
-        if (input.ReadByte() is not FormatRange.V3 and var format)
-            throw new InvalidDataException($"An answer begins with {FormatRange.V3}; this one begins with {format}.");
+        if (input.ReadByte() is not AnswerTag and var format)
+            throw new InvalidDataException($"An answer begins with {AnswerTag}; this one begins with {format}.");
         var (mark, heard) = (ReadMark(ref input), ReadMarks(ref input, CountMax));
         var replies = new AcceptorReply[ReadCount(ref input, CountMax, ReplyBytesMin)];
         for (var i = 0; i < replies.Length; i++)
@@ -153,8 +155,6 @@ internal static class BatchCodec
         RequireEnd(input);
         return new AcceptorAnswer(mark, heard, replies);
     }
-
-    private static bool HasGeneration(ClusterLayout layout, RegisterKey key) => layout.Format >= FormatRange.V10 && PurgeList.Covers(key);
 
     private static void Write(ArrayBufferWriter<byte> output, StoreMark mark)
     {

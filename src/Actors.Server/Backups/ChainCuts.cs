@@ -25,11 +25,6 @@ internal sealed class ChainCuts(ClusterBackups backups, NodeRequests requests, B
     public async Task<BegunCut> BeginAsync(CutRequest request, CancellationToken cancellationToken)
     {
         var (cluster, layout) = (await identify(), own.Layout);
-        if (layout.Format < FormatRange.V14)
-            throw new ClusteringException(
-                $"Continuous backups need format {FormatRange.V14}, and the cluster works in format {layout.Format}. "
-                    + "'actors status' shows what the format waits for. Single backups work meanwhile."
-            );
         var timeline = await own.AskAsync(timeline => timeline.ReadAsync(cancellationToken));
         var isOther = (request.Cluster ?? cluster) != cluster || (request.Timeline ?? timeline.Id) != timeline.Id;
         RequireDirectory(timeline, isOther, request.Timelines ?? []);

@@ -29,8 +29,7 @@ internal sealed class ClusterBackups(NodeRequests requests, BackupNode own, Time
     public async Task<BackupState> BeginAsync(CancellationToken cancellationToken)
     {
         // A new cluster draws its identity now, so that the backup has it.
-        if (own.Layout.Format >= FormatRange.V14)
-            await ((Task)own.Timeline.ReadAsync(cancellationToken)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await ((Task)own.Timeline.ReadAsync(cancellationToken)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return Keep(new FullBackup(await CutAsync(null, null, _ => true, cancellationToken), requests));
     }
 

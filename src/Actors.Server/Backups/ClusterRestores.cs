@@ -63,7 +63,7 @@ internal sealed class ClusterRestores(
     /// the backup.</exception>
     public async Task<RestoreAttempt> BeginAsync(Guid backup, int format, bool isDrill, CancellationToken cancellationToken)
     {
-        if (FormatRange.Present.Refusal(format) is { } refusal)
+        if (FormatRange.Present.RefusalOfStored(format) is { } refusal)
             throw new ClusteringException(refusal);
         // Before any node stops answering: the cluster may be in use, and the command a mistake.
         if (await FindOpenAsync(backup, cancellationToken) is { } open)
@@ -73,8 +73,7 @@ internal sealed class ClusterRestores(
                     : throw new ClusteringException(
                         $"Some nodes already serve data. Finish the restore {(isDrill ? "without" : "with")} --drill."
                     );
-        // Whatever the format of the backup: in the first one, a node may misread what a restore adds (RestoreHistory).
-        await RequireFormatAsync(Math.Max(format, isDrill ? FormatRange.V15 : FormatRange.V10), cancellationToken);
+        await RequireFormatAsync(format, cancellationToken);
         var record = new RestoreRecord(backup, Guid.NewGuid(), RestoreStage.Begun, isDrill);
         await requests.AskAllAsync(
             Wire.BeginRestore,

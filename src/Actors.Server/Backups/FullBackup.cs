@@ -30,7 +30,7 @@ internal sealed class FullBackup(Cut cut, NodeRequests requests) : BackupState(c
     /// <summary>This node's <see cref="UndecodedPage"/>; null unless all other sources confirm the page.</summary>
     private async Task<byte[]?> CopyAsync(RegisterKey? after, CancellationToken cancellationToken)
     {
-        if (Cut.Layout.Format < FormatRange.V15 || !HasAllRegisters || Cut.Stores.Values.Any(store => store.Generation != Cut.Generation))
+        if (!HasAllRegisters || Cut.Stores.Values.Any(store => store.Generation != Cut.Generation))
             return null;
         var answers = await AskSourcesAsync(new(Id, after?.Value, Whole: _node, IsUndecoded: true), cancellationToken);
         var hashes = answers.Where(answer => answer.Key != _node).Select(answer => answer.Value);
@@ -58,7 +58,7 @@ internal sealed class FullBackup(Cut cut, NodeRequests requests) : BackupState(c
     /// would be read twice, because they have the writes that are under way.</summary>
     private async Task<Dictionary<string, StorePage>> AskForDigestsAsync(FrozenPageRequest request, CancellationToken cancellationToken)
     {
-        if (Cut.Layout.Format < FormatRange.V14 || !HasAllRegisters)
+        if (!HasAllRegisters)
             return await AskAsync(request, cancellationToken);
         var pages = await AskAsync(request with { Whole = _node }, cancellationToken);
         foreach (var node in Sources.Where(node => node != _node))

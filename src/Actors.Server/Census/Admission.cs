@@ -105,7 +105,7 @@ internal sealed partial class Admission(
         {
             if (
                 silo.Host is not { Node: var node } host
-                || (host.ReadsRanges && node.Layout.Covers(nodes.Names.Append(host.Name).Intersect(host.Nodes)))
+                || node.Layout.Covers(nodes.Names.Append(host.Name).Intersect(host.Nodes))
             )
                 return await silo.Registers.ReadRangeAsync(request, cancellationToken);
             await node.RollCall.WaitAsync(cancellationToken);

@@ -49,8 +49,6 @@ internal sealed class AdmissionStart(IServiceProvider services, IOptions<WriteOn
     {
         await answer.WaitAsync(timeout, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         cancellationToken.ThrowIfCancellationRequested();
-        if (services.GetRequiredService<DeclaredSilos>().FindTooOld() is { } old)
-            throw new OrleansConfigurationException(FormatRange.TooOld(old));
         if (services.GetRequiredService<OwnDeclaration>().Refusal is { } refusal)
             throw new OrleansConfigurationException(refusal);
     }

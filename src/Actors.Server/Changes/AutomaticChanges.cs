@@ -9,6 +9,7 @@ namespace Actors.Server.Changes;
 /// Takes the steps from one configuration to the next for which no operator asks. Acceptors leave their registers once the others have
 /// inherited. A move to other zones goes on node by node, and a new cluster begins one. And the cluster goes on to the latest format that
 /// all its nodes, guests and clients read, unless an operator holds that back: until then every node can go back to its earlier version.
+/// An outdated cluster serves nothing, so it waits for no node but its heirs, and for no hold.
 /// </summary>
 /// <param name="reconfiguration">The configuration that this node is in.</param>
 /// <param name="registers">The registers of the clustering.</param>
@@ -35,7 +36,7 @@ internal sealed partial class AutomaticChanges(
 )
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1),
-        ZonePause = TimeSpan.FromMilliseconds(50);
+        ShortPause = TimeSpan.FromMilliseconds(50);
 
     /// <summary>Steps fail for a while when nodes restart. So many failures in a row, about a minute, are worth a warning.</summary>
     internal const int FailuresPerWarning = 60;
@@ -44,20 +45,19 @@ internal sealed partial class AutomaticChanges(
     public async Task<ClusterConfiguration> FindFirstAsync(CancellationToken cancellationToken) =>
         First(await ask(cancellationToken), all(), reconfiguration.Formats.Max);
 
-    /// <summary>If all nodes are there, the cluster has their latest format at once, and callers meet no change. An empty cluster of over
-    /// three nodes does not wait for all: it could not colocate once it has states.</summary>
+    /// <summary>The cluster begins in the latest format of the nodes that answer, and waits for no other node. Only an empty cluster can
+    /// begin to colocate.</summary>
     /// <param name="nodes">The nodes that answer.</param>
     /// <param name="all">How many nodes there are.</param>
     /// <param name="latest">The latest format of this node.</param>
     internal static ClusterConfiguration First(IReadOnlyList<NodeDescription> nodes, int all, int latest)
     {
-        var format = nodes.Min(node => node.Formats?.Max ?? FormatRange.V3);
-        var colocates = all > 3 && nodes.Count > all / 2 && format >= FormatRange.V15 && nodes.All(node => node.IsEmpty);
-        return ClusterConfiguration.First.In(nodes.Count == all || colocates ? format : FormatRange.V3) with
+        var format = nodes.Where(node => !node.IsTooOld).Min(node => node.Formats!.Max);
+        return ClusterConfiguration.First.In(format) with
         {
             AwaitsZones = nodes.Any(node => node.Zone is not null),
             SetUpWith = format == latest ? format : 0,
-            Colocates = colocates,
+            Colocates = all > 3 && nodes.Count > all / 2 && nodes.All(node => node.IsEmpty),
         };
     }
 
@@ -75,13 +75,14 @@ internal sealed partial class AutomaticChanges(
                 await moved.WaitAsync(cancellationToken);
                 continue;
             }
-            // A move to zones has a step for each node, and with little data each takes milliseconds.
-            pause = isZoning && present.Epoch != epoch ? ZonePause : TimeSpan.FromTicks(Math.Min(Pause.Ticks, pause.Ticks * 3 / 2));
+            // A move to zones has a step for each node, and with little data each takes milliseconds. The start waits for an update.
+            var isUrgent = (isZoning || present.IsOutdated) && present.Epoch != epoch;
+            pause = isUrgent ? ShortPause : TimeSpan.FromTicks(Math.Min(Pause.Ticks, pause.Ticks * 3 / 2));
             epoch = present.Epoch;
             await Task.Delay(pause, time, cancellationToken);
             try
             {
-                await StepAsync(cancellationToken);
+                await (present.IsOutdated ? UpdateAsync(present, cancellationToken) : StepAsync(cancellationToken));
                 failures = 0;
             }
             catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
@@ -111,8 +112,7 @@ internal sealed partial class AutomaticChanges(
             .Select(guest => guest.Format ?? 0)
             .Append(Allowed(order, nodes, isNew: present.SetUpWith >= latest));
         var next = Next(present, nodes, all(), limits, members());
-        // Servers exist since the third format.
-        var isUpgrade = present.Format >= FormatRange.V14 && present.SetUpWith < latest && !nodes.All(node => node.IsPaused);
+        var isUpgrade = present.SetUpWith < latest && !nodes.All(node => node.IsPaused);
         if (!isUpgrade || others is not [] || reconfiguration.Earlier is not [] || order.IsHeld || order.DespiteApplication)
             application.Reset();
         else if (
@@ -124,6 +124,18 @@ internal sealed partial class AutomaticChanges(
             return;
         if (next.Format > present.Format && !await hold.TryLeaveAsync(present, order, cancellationToken))
             return;
+        await DecideAsync(next, cancellationToken);
+    }
+
+    /// <summary>An heir reads only the epoch before its own, so it could not finish after this step.</summary>
+    private async Task UpdateAsync(ClusterConfiguration outdated, CancellationToken cancellationToken)
+    {
+        if (await reconfiguration.FindUnfinishedHeirsAsync(outdated, registers, [], cancellationToken) is [])
+            await DecideAsync(outdated.Updated(), cancellationToken);
+    }
+
+    private async Task DecideAsync(ClusterConfiguration next, CancellationToken cancellationToken)
+    {
         var decided = await registers.ProposeAsync(NodeKeys.Configuration(next.Epoch), next.Proposal, cancellationToken);
         reconfiguration.OnConfiguration(ClusterConfiguration.Decode(decided.Value));
     }
@@ -169,7 +181,7 @@ internal sealed partial class AutomaticChanges(
         if (nodes.Select(node => node.Formats!.Max).Concat(limits).Min() is var latest && latest > present.Format)
             return present.In(latest);
         var zones = NodeDescription.ZonesOf(nodes);
-        return present is { AwaitsZones: true, Format: >= FormatRange.V10 } && members is not null && members.ProblemOf(zones) is null
+        return present.AwaitsZones && members is not null && members.ProblemOf(zones) is null
             ? present.Planning(members, zones)
             : null;
     }

@@ -93,7 +93,6 @@ internal sealed partial class InheritanceLoop(
         if (!succession.Inherits(node))
             return;
         var (sweep, before, share) = (new InheritanceSweep(succession, node, noted), _registers, succession.ShareOf(node));
-        var heir = configuration.Format >= FormatRange.V10 ? node : null;
         var sources = new QuorumCalls(time);
         var storing = Task.CompletedTask;
         try
@@ -106,7 +105,7 @@ internal sealed partial class InheritanceLoop(
                     (source, token) =>
                         source == node
                             ? Task.FromResult(store.ReadPage(sweep.After, Wire.PageBytesMax))
-                            : AskAsync(source, new PageRequest(name, configuration.Epoch, sweep.After?.Value, heir), token),
+                            : AskAsync(source, new PageRequest(name, configuration.Epoch, sweep.After?.Value, node), token),
                     pages => sweep.IsEnough(pages.Keys),
                     PeerClient.AnswerMax,
                     cancellationToken

@@ -155,7 +155,6 @@ internal sealed class NodeChange(
                     : null
             )
             ?? members.ProblemOf(zones)
-            ?? ProblemOfFormat()
             ?? await DecideAsync(
                 _present.Planning(members, zones),
                 next => next.Members is { } decided && IsAsked(decided),
@@ -165,28 +164,10 @@ internal sealed class NodeChange(
         bool IsAsked(ClusterMembers decided) => (decided with { Zones = decided.FinalZones }).HasZones(zones);
     }
 
-    private string? ProblemOfFormat() =>
-        _present.Format >= FormatRange.V10
-            ? null
-            : $"Zones need format {FormatRange.V10}, and the cluster works in format {_present.Format}. "
-                + (
-                    reconfiguration.Earlier is { Count: > 0 } earlier
-                        ? $"Install this release on {string.Join(", ", earlier)} first."
-                        : $"{statusCommand} shows what the next format waits for; retry once it has begun."
-                );
-
     private string Unknown(string node) => $"There is no node '{node}'. The nodes are {string.Join(", ", members.Nodes.Keys)}.";
 
-    /// <summary>The nodes that have not inherited yet all that they must; none if the present configuration is settled.</summary>
-    /// <param name="replaced">See <see cref="ClusterConfiguration.ProofsOf"/>.</param>
-    private async Task<List<string>> FindHeirsAsync(string[] replaced, CancellationToken cancellationToken)
-    {
-        var heirs = new List<string>();
-        foreach (var (heir, key) in _present.ProofsOf(reconfiguration.Heirs, replaced))
-            if (await registers.ReadAsync(key, cancellationToken) is null)
-                heirs.Add(heir);
-        return heirs;
-    }
+    private Task<List<string>> FindHeirsAsync(string[] replaced, CancellationToken cancellationToken) =>
+        reconfiguration.FindUnfinishedHeirsAsync(_present, registers, replaced, cancellationToken);
 
     private async Task<string?> FindOtherChangeAsync(CancellationToken cancellationToken) =>
         Unsettled(await FindHeirsAsync([], cancellationToken))

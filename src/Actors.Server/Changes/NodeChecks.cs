@@ -13,9 +13,9 @@ internal sealed class NodeChecks(ClusterMembers members, IReadOnlyList<NodeDescr
 {
     private readonly StoreKinds _kinds = new(
         nodes
-            .Where(node => members.Nodes.ContainsKey(node.Node) && node.KnownStores is not null)
+            .Where(node => members.Nodes.ContainsKey(node.Node) && node.Stores is not null)
             .Where(node => node.NotVotingReason is null || node.IsPaused)
-            .ToDictionary(node => node.Node, node => node.KnownStores!)
+            .ToDictionary(node => node.Node, node => node.Stores!)
     );
 
     /// <summary>Why the stores of a node cannot take the place of lost ones; null if they can.</summary>
@@ -27,7 +27,7 @@ internal sealed class NodeChecks(ClusterMembers members, IReadOnlyList<NodeDescr
         if (found.NotVotingReason is null)
             return $"{node} votes: its stores are not lost.";
         return found.IsFresh
-            ? _kinds.ProblemOfHeir(node, found.KnownStores)
+            ? _kinds.ProblemOfHeir(node, found.Stores)
             : $"The stores of {node} are not new. If the node is starting or waits for other nodes, keep its data and wait. Only if its "
                 + "stores are damaged, incomplete or outdated, stop the node, move its data directory aside, start the node, and retry. "
                 + $"{node} does not vote: {found.NotVotingReason}";
@@ -48,7 +48,7 @@ internal sealed class NodeChecks(ClusterMembers members, IReadOnlyList<NodeDescr
                 + "and retry.";
         return newcomer.IsTooOld
             ? FormatRange.TooOld(node)
-            : newcomer.Formats!.Refusal(format) ?? _kinds.ProblemOfHeir(node, newcomer.KnownStores);
+            : newcomer.Formats!.RefusalOfStored(format) ?? _kinds.ProblemOfHeir(node, newcomer.Stores);
     }
 
     /// <summary>Why the removal of a node could never settle; null if it can.</summary>

@@ -4,6 +4,7 @@ using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Runtime;
 using Actors.Server.Clustering;
+using Actors.Server.Membership;
 using Actors.Server.Transport;
 using Microsoft.Extensions.Logging;
 
@@ -52,6 +53,24 @@ internal sealed partial class Reconfiguration(string node, PeerClient peers, Sto
     {
         get => _present.Format < Formats.Max ? _earlier : [];
         set => _earlier = value;
+    }
+
+    /// <summary>The nodes that have not inherited yet all that they must; none if the configuration is settled.</summary>
+    /// <param name="registers">The registers of identity.</param>
+    /// <param name="replaced">See <see cref="ClusterConfiguration.ProofsOf"/>.</param>
+    /// <exception cref="ClusteringException">No quorum answers.</exception>
+    public async Task<List<string>> FindUnfinishedHeirsAsync(
+        ClusterConfiguration configuration,
+        RetryingRegisters registers,
+        string[] replaced,
+        CancellationToken cancellationToken
+    )
+    {
+        var heirs = new List<string>();
+        foreach (var (heir, key) in configuration.ProofsOf(configuration.HeirsOf(Clustering.Layout), replaced))
+            if (await registers.ReadAsync(key, cancellationToken) is null)
+                heirs.Add(heir);
+        return heirs;
     }
 
     /// <summary>Another node, or a register, has told of a configuration, which is news or not.</summary>
@@ -113,7 +132,7 @@ internal sealed partial class Reconfiguration(string node, PeerClient peers, Sto
     }
 
     private ClusterConfiguration Readable(ClusterConfiguration configuration) =>
-        Formats.Refusal(configuration.Format) is { } refusal ? throw new ClusteringException(refusal) : configuration;
+        Formats.RefusalOfStored(configuration.Format) is { } refusal ? throw new ClusteringException(refusal) : configuration;
 
     /// <summary>Takes care of one more store of the node, from now on.</summary>
     /// <param name="name">See <see cref="StoreIds"/>.</param>
@@ -180,7 +199,7 @@ internal sealed partial class Reconfiguration(string node, PeerClient peers, Sto
         {
             if (told.Epoch <= _present.Epoch)
                 continue;
-            if (Formats.Refusal(told.Format) is { } refusal)
+            if (Formats.RefusalOfStored(told.Format) is { } refusal)
             {
                 await onRefused(refusal);
                 return;

@@ -1,6 +1,7 @@
 using Actors.Protocol.Register;
 using Actors.Server.Node;
 using Actors.Server.Transport;
+using Actors.Server.Upgrades;
 using Orleans.Concurrency;
 using Orleans.GrainDirectory;
 using Orleans.Placement;
@@ -8,7 +9,7 @@ using Orleans.Placement;
 namespace Actors.Server.Grains;
 
 /// <summary>The acceptors of a node, for other nodes and for inspection.</summary>
-[NodePlacement, GrainDirectory(NoGrainDirectory.Name), Immovable, KeepAlive, Reentrant]
+[NodePlacement, GrainDirectory(NoGrainDirectory.Name), Immovable, KeepAlive, Reentrant, FirstFormat]
 internal sealed class AcceptorGrain(RegisterHost node, AcceptorEndpoint endpoint) : PinnedGrain(node), IAcceptorGrain, IAcceptorBatchGrain
 {
     public Task<byte[]> ProcessAsync(byte[] batch) => endpoint.ProcessAsync(batch);

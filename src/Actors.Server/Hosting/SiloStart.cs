@@ -4,6 +4,7 @@ using Actors.Server.Health;
 using Actors.Server.Membership;
 using Actors.Server.Node;
 using Actors.Server.Node.Start;
+using Actors.Server.Upgrades;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.Server.Hosting;
@@ -51,11 +52,16 @@ internal sealed class SiloStart : IAsyncDisposable
         Step("turn to be dead", ServiceLifecycleStage.RuntimeInitialize + 2, stop: _kind.TakeTurnAsync);
 
         // 8. Registers. Start the Paxos node of the application's registers. It votes if step 6 has opened its gate.
-        Step("registers", ServiceLifecycleStage.RuntimeStorageServices, start: StartRegistersAsync, stop: StopRegistersAsync);
+        // The stores of an outdated cluster only inherit until its format is updated. Without our membership, a node can look for
+        // nodes of an earlier release only once Orleans has read its table.
+        Step("registers", ServiceLifecycleStage.RuntimeStorageServices, stop: StopRegistersAsync);
+        var stage = Membership is null ? ServiceLifecycleStage.RuntimeGrainServices + 1 : ServiceLifecycleStage.RuntimeStorageServices;
+        Step("open registers", stage, start: StartRegistersAsync);
+        Step("format", ServiceLifecycleStage.RuntimeStorageServices + 1, start: _kind.AwaitFormatAsync);
 
         // 9. New cluster. Wait until its nodes have their zones and, with the option Restore, until an operator has restored a backup.
-        Step("zones", ServiceLifecycleStage.RuntimeStorageServices + 1, start: _kind.AwaitZonesAsync);
-        Step("backup", ServiceLifecycleStage.RuntimeStorageServices + 2, start: _kind.AwaitBackupAsync);
+        Step("zones", ServiceLifecycleStage.RuntimeStorageServices + 2, start: _kind.AwaitZonesAsync);
+        Step("backup", ServiceLifecycleStage.RuntimeStorageServices + 3, start: _kind.AwaitBackupAsync);
 
         // 10. Join. Orleans changes the silo's row twice at the start and twice at the stop, each time right after one of these turns.
         Step("turn to join", ServiceLifecycleStage.AfterRuntimeGrainServices - 1, start: _kind.TakeTurnAsync);
@@ -74,13 +80,15 @@ internal sealed class SiloStart : IAsyncDisposable
         static Task Skip(CancellationToken _) => Task.CompletedTask;
     }
 
-    private Task StartRegistersAsync(CancellationToken cancellationToken)
+    private async Task StartRegistersAsync(CancellationToken cancellationToken)
     {
         if (_registers is null)
-            return Task.CompletedTask;
+            return;
+        if (Membership is null && _silo.GetRequiredService<NodeStore>().Epoch == 0)
+            await ActivatorUtilities.CreateInstance<EarlierNodes>(_silo).RefuseAsync(cancellationToken);
         _registers.Start();
         _acceptors = _silo.GetRequiredService<AcceptorEndpoint>();
-        return _kind.AttachAsync(_registers.Node);
+        await _kind.AttachAsync(_registers.Node);
     }
 
     private Task BeginLeaving(CancellationToken cancellationToken)

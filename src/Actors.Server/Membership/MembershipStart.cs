@@ -27,6 +27,8 @@ internal class MembershipStart : IAsyncDisposable
     /// <summary>Keeps the application's registers in the cluster's configuration, until <see cref="DetachAsync"/>.</summary>
     public virtual Task AttachAsync(PaxosNode registers) => Task.CompletedTask;
 
+    public virtual Task AwaitFormatAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
     public virtual Task AwaitZonesAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     public virtual Task AwaitBackupAsync(CancellationToken cancellationToken) => Task.CompletedTask;

@@ -13,9 +13,11 @@ internal sealed class GuestEndpoint(MembershipHost node)
     /// <summary>Greets a silo that is not a node.</summary>
     /// <param name="silo">The name of the silo.</param>
     /// <exception cref="BadHttpRequestException">A node has that name (409). Otherwise the guest would get grains that
-    /// belong to the node.</exception>
+    /// belong to the node. Or the cluster serves nothing yet (503).</exception>
     public async Task<GuestGreeting> GreetAsync(string silo)
     {
+        if (node.Configuration.IsOutdated)
+            throw new BadHttpRequestException("The nodes are updating the cluster's format.", StatusCodes.Status503ServiceUnavailable);
         var layout = node.Registers.Layout;
         if (layout.IndexOf(silo) >= 0)
             throw new BadHttpRequestException(

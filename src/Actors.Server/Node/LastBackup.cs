@@ -20,49 +20,39 @@ internal sealed class LastBackup(MembershipSettings settings, KnownCluster clust
     private volatile bool _hasData;
 
     /// <summary>The moment of the latest backup that this node knows of.</summary>
-    public DateTimeOffset? TakenAt => Known?.TakenAt;
+    public DateTimeOffset? TakenAt => Shared?.TakenAt;
 
-    /// <summary>What this node tells the others; null before <see cref="FormatRange.V14"/>.</summary>
-    public BackupRecord? Shared => IsShared ? Known : null;
+    /// <summary>What this node tells the others; null if its store cannot be read.</summary>
+    public BackupRecord? Shared => _known ?? TryRead(ReadStored);
 
     /// <summary>Whether this node has data of the application in files, and knows of no backup.</summary>
     public bool IsMissing =>
         Shared is { TakenAt: null }
         && (_hasData = _hasData || TryRead(() => store.Others.Any(other => other is { Directory: not null, TakesBackup: false })));
 
-    private bool IsShared => cluster.Configuration.Format >= FormatRange.V14;
-
     private DateTimeOffset Now => settings.WallClock.GetUtcNow();
-
-    private BackupRecord? Known => _known ?? TryRead(ReadStored);
 
     /// <summary>A caller has stored a backup. That has succeeded even if no node can record it.</summary>
     /// <param name="takenAt">Its moment.</param>
     /// <param name="every">The interval of its follower; null for a single backup.</param>
-    public Task NoteAsync(DateTimeOffset takenAt, TimeSpan? every)
-    {
-        if (IsShared)
-            return SpreadAsync(new(takenAt, every > TimeSpan.Zero && every <= EveryMax ? new(every, Now) : null));
-        _known = new(takenAt);
-        return Task.CompletedTask;
-    }
+    public Task NoteAsync(DateTimeOffset takenAt, TimeSpan? every) =>
+        SpreadAsync(new(takenAt, every > TimeSpan.Zero && every <= EveryMax ? new(every, Now) : null));
 
     /// <summary>Records what a follower reports, if that has changed.</summary>
     public Task ReportAsync(FollowerReport report) =>
-        report == (Known?.Reported?.Report ?? new()) ? Task.CompletedTask : SpreadAsync(new(Reported: new(report, Now)));
+        report == (Shared?.Reported?.Report ?? new()) ? Task.CompletedTask : SpreadAsync(new(Reported: new(report, Now)));
 
     /// <summary>Sets the interval of backups, or none, and forgets the last report. Returns why that is refused, or null.</summary>
     /// <exception cref="ClusteringException">Too few nodes have stored it.</exception>
     public async Task<string?> ExpectAsync(TimeSpan? every) =>
         every <= TimeSpan.Zero || every > EveryMax ? $"The interval must be above 0 and at most {EveryMax.Days} days."
-        : !IsShared ? $"The cluster watches its backups from format {FormatRange.V14} on. 'actors status' shows what that waits for."
         : await SpreadAsync(new(Expected: new(every, Now), Reported: new(new(), Now))) > cluster.Nodes.Count / 2 ? null
         : throw new ClusteringException("Too few nodes have stored the interval.");
 
     /// <summary>If the nodes of a status differ, gives them the latest record, in the background.</summary>
     public void Repair(IEnumerable<MembershipNodeStatus> nodes)
     {
-        if (IsShared && paxos.NotVotingReason is null && BackupRecord.AllOf(nodes).ToHashSet() is { Count: > 1 } records)
+        if (paxos.NotVotingReason is null && BackupRecord.AllOf(nodes).ToHashSet() is { Count: > 1 } records)
             _ = SpreadAsync(BackupRecord.Merge(records, Now));
     }
 

@@ -22,7 +22,6 @@ internal sealed class NodeEndpoints(MembershipHost node, CallerPlaces places)
 {
     private readonly BodyBudget _bodies = new(Wire.BodiesBytesMax);
     private readonly GuestEndpoint _guests = new(node);
-    private readonly OldSilos _old = new(node);
     private readonly string _identity = node.Store.Opened.StoreId.ToString();
     private readonly HeirThrottle _heirs = new(node.Settings.Scheduler);
 
@@ -150,7 +149,6 @@ internal sealed class NodeEndpoints(MembershipHost node, CallerPlaces places)
     {
         using var share = _bodies.Open();
         var request = await node.Registers.Epochs.DecodeAsync(await RequestBody.ReadAsync(context, Wire.BodyBytesMax, share));
-        _old.RefuseOldGuest(context, request.From);
         // A node that proposes in the name of another could use its ballots for other values.
         if (HasTls && IsNode(request.From) && CallerOf(context)?.Name != request.From)
         {
@@ -241,14 +239,8 @@ internal sealed class NodeEndpoints(MembershipHost node, CallerPlaces places)
         if (asked["joins"] is [{ } newcomer] && asked["at"] is [{ } address])
             node.Newcomers.Note(newcomer, address);
         var description = node.Reporter.Describe(asker, start);
-        // An old node waits for peers of its own cluster, and logs only how theirs differs. So the cluster's id carries the advice.
-        if (await _old.IsOldNodeAsync(context.Request, asker))
-            description = description with { Cluster = Foreign(description.Cluster) };
         await WriteAsync(context, JsonSerializer.SerializeToUtf8Bytes(description, WireJson.Default.NodeDescription), "application/json");
     }
-
-    private static ClusterIdentity Foreign(ClusterIdentity own) =>
-        new($"{own.ClusterId}, of a later version: stop this node, and start it with that version", own.Nodes, own.Acceptors, own.Format);
 
     private async Task AnswerGreetAsync(HttpContext context)
     {

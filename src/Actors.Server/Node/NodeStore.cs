@@ -28,6 +28,9 @@ internal sealed class NodeStore(RegisterStoreFactory open, IOptions<SiloOptions>
 
     public bool HasVoted => Opened().Sequence > 0;
 
+    /// <summary>The epoch in which the store has last voted; 0 for a new store.</summary>
+    public long Epoch => StoreOwner.Of(Opened().Read)?.Epoch ?? 0;
+
     public InheritanceRecord? Inherited => InheritanceRecord.Of(Opened().Read);
 
     public bool TakesBackup => RestoreRecord.IsMissing(Opened());

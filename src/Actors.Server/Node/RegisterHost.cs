@@ -54,7 +54,7 @@ internal sealed class RegisterHost(
     /// <summary>All nodes of the cluster; empty unless this node runs.</summary>
     public IReadOnlyList<string> Nodes => _node?.Layout.Nodes ?? [];
 
-    public int Format => _node?.Layout.Format ?? FormatRange.V3;
+    public int Format => _node?.Layout.Format ?? FormatRange.Present.Min;
 
     /// <summary>What the node's start waits for; null if it does not wait.</summary>
     public string? WaitsBecause => membership?.WaitsBecause;
@@ -96,7 +96,8 @@ internal sealed class RegisterHost(
         disk.WarnIfLow();
         var value = options.Value;
         var configured = new ClusterLayout(value.Nodes, value.Acceptors);
-        var succession = membership?.Configuration.SuccessionOf(store.Name, configured);
+        // Without a membership, the nodes never change. Their epoch shuts out the releases that kept such nodes in an earlier format.
+        var succession = (membership?.Configuration ?? ClusterConfiguration.Serving).SuccessionOf(store.Name, configured);
         var layout = succession?.Present ?? configured;
         var settings = new PaxosNodeSettings(
             Name,
@@ -159,15 +160,8 @@ internal sealed class RegisterHost(
         CancellationToken cancellationToken = default
     ) => RegisterListing.ReadAsync(this, prefix, after, limit, cancellationToken);
 
-    /// <summary>Without a membership, the nodes stay in the first format. Then a node of an earlier release counts as down.</summary>
-    public bool ReadsRanges => membership is null || Format >= FormatRange.V10;
-
     Task<StorePage> ILogRegisters.ReadRangeAsync(RangeRequest request, CancellationToken cancellationToken) =>
-        Ranges.ReadAsync(RequireRanges(), request, cancellationToken);
-
-    /// <summary>This node, if the cluster answers requests for ranges.</summary>
-    /// <exception cref="NotSupportedException">It has not reached their format.</exception>
-    public PaxosNode RequireRanges() => Node is var node && ReadsRanges ? node : throw RangeRequest.TooEarly(Format);
+        Ranges.ReadAsync(Node, request, cancellationToken);
 
     /// <summary>Waits for the winner of a register on behalf of a grain call. Returns null before any response timeout; the caller then
     /// calls again.</summary>
@@ -199,7 +193,7 @@ internal sealed class RegisterHost(
 
     bool ILogRegisters.AllowsPurges => true;
 
-    bool ILogRegisters.ReadsLast => Format >= FormatRange.V10;
+    bool ILogRegisters.ReadsLast => true;
 
     Task<Outcome> ILogRegisters.ReadLastAsync(SlotKey log, CancellationToken cancellationToken) =>
         UnlessStopped(Node.ReadLastAsync(log, cancellationToken));

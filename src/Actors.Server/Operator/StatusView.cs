@@ -78,7 +78,7 @@ internal static class StatusView
                 && views.All(view =>
                     shown.GetValueOrDefault(view.Node) is { Problem: null, HasInherited: true } node && node.Epoch == epoch
                 ),
-            Format = shown.Values.Max(node => node.Format) ?? FormatRange.V3,
+            Format = shown.Values.Max(node => node.Format) ?? FormatRange.Present.Min,
             Decides = survey.Registers.SpareWithout(missing) >= 0,
             Survives = new()
             {

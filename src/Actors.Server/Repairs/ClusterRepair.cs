@@ -31,7 +31,7 @@ internal sealed class ClusterRepair(
 
     private ClusterLayout Layout => calls.StoreOf(StoreIds.Registers).Layout;
 
-    private bool IsOn => Layout is { Format: >= FormatRange.V15, Nodes.Count: > 1 };
+    private bool IsOn => Layout.Nodes.Count > 1;
 
     public Task RunAsync(CancellationToken stopping)
     {
@@ -59,10 +59,8 @@ internal sealed class ClusterRepair(
     /// <param name="show">Gets the progress.</param>
     public async Task<SyncStatus> SyncAsync(bool scans, Func<SyncStatus, Task> show, CancellationToken cancellationToken)
     {
-        if (Layout.Nodes.Count == 1)
-            return new(InSync: true);
         if (!IsOn)
-            return new(Refusal: $"Repair needs format {FormatRange.V15}. 'actors status' names what that format waits for.");
+            return new(InSync: true);
         var syncing = Task.WhenAll(SyncAsync(_registers, scans, cancellationToken), SyncAsync(_clustering, scans, cancellationToken));
         while (!await scheduler.EndsWithinAsync(syncing, SyncPause, CancellationToken.None))
             await show(new(Behind: health.FindBehind()));

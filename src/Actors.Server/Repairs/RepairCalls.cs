@@ -34,8 +34,8 @@ internal sealed class RepairCalls(IRepairHost node, SyncHealth health, [OwnClock
         if (call.Request is not { } request)
             return [];
         // While five acceptors become three, each store inherits past its journal.
-        if (store.Layout is { Format: < FormatRange.V15 } or { Quorums.Remaining: not null })
-            throw new OtherConfigurationException("The cluster is changing its format or its acceptors.");
+        if (store.Layout.Quorums.Remaining is not null)
+            throw new OtherConfigurationException("The cluster is changing its acceptors.");
         if (node.AlmostFull is not { } full)
             return await store.RepairAsync(request);
         // No catch-up empties the journal meanwhile, and a stop would save it into the reserve.

@@ -17,11 +17,11 @@ namespace Actors.Server.Transport;
 /// <param name="Formats">The formats that it reads; null if it did not answer.</param>
 /// <param name="HasInherited">Whether it has all registers that it must have in its configuration.</param>
 /// <param name="Address">Where it is, as in the configuration of the nodes; null if that is not known.</param>
-/// <param name="Details">What only operators want to know; null if it did not answer, or runs an earlier version.</param>
+/// <param name="Details">What only operators want to know; null if it did not answer.</param>
 /// <param name="LastAlive">The last heartbeat of its silo.</param>
 /// <param name="Zone">The zone in its settings; null if they name none, or it did not answer.</param>
 /// <param name="Configuration">The configuration that its stores are in; null if it did not answer.</param>
-/// <param name="Stores">The names of its stores; null if it did not answer, or runs 0.5 or an earlier release.</param>
+/// <param name="Stores">The names of its stores; null if it did not answer.</param>
 /// <param name="IsFresh">Whether it answered, and its stores have never voted.</param>
 internal sealed record MembershipNodeStatus(
     string Node,

@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using Actors.Operations;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Upgrades;
 
 namespace Actors.Server.Transport;
 
@@ -23,12 +24,12 @@ namespace Actors.Server.Transport;
 /// <param name="IsFresh">Whether its stores have never voted.</param>
 /// <param name="Inherits">How far it has come with what it inherits; null if it does not.</param>
 /// <param name="Configuration">The configuration that its stores are in; null for the first.</param>
-/// <param name="Formats">The formats that it reads; null from builds that know no epochs: see <see cref="StartEngine"/>.</param>
+/// <param name="Formats">The formats that it reads; null from builds that know no epochs.</param>
 /// <param name="HasInherited">Whether it has all registers that it must have in its configuration.</param>
 /// <param name="Details">What only operators want to know; null if another node asks about itself.</param>
 /// <param name="IsPaused">Whether its stores vote, and <paramref name="NotVotingReason"/> only tells why its silo waits.</param>
 /// <param name="Zone">The zone in its settings; null if they name none. Only the decided zone places registers.</param>
-/// <param name="Stores">The names of its stores; null from 0.5 and earlier releases.</param>
+/// <param name="Stores">The names of its stores; null only if it <see cref="IsTooOld"/>.</param>
 /// <param name="IsEmpty">Whether it is in epoch 0, and has a store for the application that has never voted.</param>
 internal sealed record NodeDescription(
     string Node,
@@ -56,13 +57,15 @@ internal sealed record NodeDescription(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool IsEmpty = false
 )
 {
-    /// <summary>The names of its stores; null if that is not known. An earlier release shows its registers once they run.</summary>
+    /// <summary>Whether the node runs an earlier release in a format in which this release does not serve. It takes no batch of this
+    /// release, and this release none of its batches.</summary>
     [JsonIgnore]
-    public IReadOnlyList<string>? KnownStores => Stores ?? (Details?.Decided is null ? null : [StoreIds.Clustering, StoreIds.Registers]);
+    public bool IsTooOld =>
+        Formats is null || Formats.Max < FormatRange.Present.Min || (!Updates && Configuration is { Epoch: > 0, IsOutdated: true });
 
-    /// <summary>Whether the node runs 0.4 or earlier. Tests limit the formats of this build, which names its stores.</summary>
+    /// <summary>Whether the node's release takes an outdated cluster to a format in which it serves.</summary>
     [JsonIgnore]
-    public bool IsTooOld => Formats is null or { Max: < FormatRange.V10 } && Stores is null;
+    public bool Updates => Formats?.Min >= FormatRange.Present.Min;
 
     /// <summary>Whether all is there that must be: JSON may have null anywhere. What nodes of earlier versions do not tell may be
     /// missing.</summary>
@@ -88,8 +91,7 @@ internal sealed record NodeDescription(
             KnowsOpen,
             Binding is null ? null : new StoreIds(Binding),
             Opened,
-            Stop is null ? null : new StopRecord(Stop),
-            IsTooOld ? null : Configuration?.Epoch ?? 0
+            Stop is null ? null : new StopRecord(Stop)
         );
 
     /// <param name="own">The cluster of the node that asks; null if it has none yet.</param>
@@ -106,7 +108,7 @@ internal sealed record NodeDescription(
             MembershipVersion,
             Configuration?.Epoch ?? 0,
             Inherits,
-            Configuration?.Format ?? FormatRange.V3,
+            Configuration?.Format ?? EarlierFormats.Unnamed,
             Formats,
             HasInherited,
             Details: Details,
@@ -130,12 +132,12 @@ internal sealed record AcceptorsReport(string? Problem, long? Incarnation, Guid?
 /// <param name="Decided">The registers of the application whose decision it has learned since its start.</param>
 /// <param name="StoreBytes">The size of the store of these registers; null if that is not known.</param>
 /// <param name="FreeBytes">How much more its disk can take; null if that is not known.</param>
-/// <param name="Earlier">The nodes and guests that do not read its latest format; null from earlier versions.</param>
-/// <param name="RefusesSince">Since when it does not vote; null if it does, and from earlier versions.</param>
-/// <param name="EpochSince">Since when its process is in the present epoch; null from earlier versions.</param>
+/// <param name="Earlier">The nodes and guests that do not read its latest format.</param>
+/// <param name="RefusesSince">Since when it does not vote; null if it does.</param>
+/// <param name="EpochSince">Since when its process is in the present epoch.</param>
 /// <param name="MembershipAcceptors">How many nodes keep each version of the membership; null if that is not known.</param>
-/// <param name="Clients">Null if no later format is to come, from a node without registers, and from earlier versions.</param>
-/// <param name="Backup">Null before <see cref="FormatRange.V14"/>.</param>
+/// <param name="Clients">Null if no later format is to come, and from a node without registers.</param>
+/// <param name="Backup">Null if the node cannot read its record.</param>
 /// <param name="LacksBackup">Whether it has data, and knows of no backup.</param>
 internal sealed record NodeDetails(
     string? Version,
@@ -156,15 +158,15 @@ internal sealed record NodeDetails(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTimeOffset? AwaitsApplicationUntil { get; init; }
 
-    /// <summary>Null until the node's host has started, and from 0.6 and earlier releases.</summary>
+    /// <summary>Null until the node's host has started.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ScrubReport? Scrub { get; init; }
 
-    /// <summary>Null until the node's host has started, and from 0.7 and earlier releases.</summary>
+    /// <summary>Null until the node's host has started.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ProbeReport? Probes { get; init; }
 
-    /// <summary>Null until the node's registers run, and from 0.9 and earlier releases.</summary>
+    /// <summary>Null until the node's registers run, and from 0.9.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public AcceptorsReport? Acceptors { get; init; }
 

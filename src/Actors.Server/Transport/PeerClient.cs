@@ -169,7 +169,7 @@ internal sealed class PeerClient(
     )
     {
         var path =
-            start is not null ? $"{Wire.Describe}?node={BoundName}&start={start.Number}&boot={start.Boot}&format={FormatRange.Present.Max}"
+            start is not null ? $"{Wire.Describe}?node={BoundName}&start={start.Number}&boot={start.Boot}"
             : JoinsAt is { } own ? $"{Wire.Describe}?joins={Uri.EscapeDataString(_self)}&at={Uri.EscapeDataString($"{own}")}"
             : Wire.Describe;
         var (_, answer, failure) = await NodeCalls.AskAsync(

@@ -38,7 +38,7 @@ internal sealed partial class WireJson : JsonSerializerContext
 /// <param name="Epoch">The epoch in which the caller's stores are new. A node that has not moved to it refuses, because it could still vote
 /// in the epoch before.</param>
 /// <param name="After">The key after which the page begins; null for the first.</param>
-/// <param name="Heir">The caller, if the page needs only what that node inherits; null before <see cref="FormatRange.V10"/>.</param>
+/// <param name="Heir">The caller: the page needs only what that node inherits.</param>
 internal sealed record PageRequest(
     string Store,
     long Epoch,

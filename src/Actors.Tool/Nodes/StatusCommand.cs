@@ -96,20 +96,6 @@ internal static class StatusCommand
         }
     }
 
-    private static async Task<ClusterStatus> AskAsync(IClusterAccess cluster, CancellationToken cancellationToken)
-    {
-        var (_, status) = await LatestNode.FindAsync(cluster, cancellationToken);
-        if (status is not { KnowsProbes: false, LaterNodes: [var later, ..] })
-            return status;
-        var unknown = new ClusterProblem
-        {
-            Name = ProblemNames.ProblemsUnknown,
-            Subject = "the fault tolerance",
-            Since = later.VotesSince ?? DateTimeOffset.UtcNow,
-            Silos = [],
-            Detail = "The node that was asked runs 0.7 or earlier, and ignores the failed probes of upgraded nodes. None of those answers.",
-            Remedy = $"Ask {later.Name} with --node, and stop no node meanwhile.",
-        };
-        return status with { Problems = [.. status.Problems.Append(unknown).OrderBy(problem => problem.IsNotice)] };
-    }
+    private static async Task<ClusterStatus> AskAsync(IClusterAccess cluster, CancellationToken cancellationToken) =>
+        (await LatestNode.FindAsync(cluster, cancellationToken)).Status;
 }

@@ -66,7 +66,7 @@ internal sealed class ChangeNotes(AcceptorMemory memory)
     }
 
     /// <summary>Syncs an empty note, so that all earlier changes are durable. An unknown reader begins there; a known one keeps its place.
-    /// Only from <see cref="FormatRange.V14"/> on: an earlier release would change the store without notes.</summary>
+    /// </summary>
     /// <param name="reader">The name of the reader, up to 200 characters of ASCII.</param>
     /// <param name="stamp">A new random id.</param>
     /// <exception cref="StoreException">It is unknown what was written.</exception>

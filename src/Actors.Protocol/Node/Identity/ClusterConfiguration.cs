@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Actors.Protocol.Register;
+using Actors.Protocol.Upgrades;
 
 namespace Actors.Protocol.Node.Identity;
 
@@ -12,7 +13,8 @@ namespace Actors.Protocol.Node.Identity;
 /// <param name="Epoch">The number of the configuration: see <see cref="ClusterLayout.Epoch"/>.</param>
 /// <param name="Generations">For each node that was replaced or added, the epoch in which its current stores began to vote. Any other node
 /// votes with the stores of its first start.</param>
-/// <param name="Format">See <see cref="ClusterLayout.Format"/>.</param>
+/// <param name="Format">See <see cref="ClusterLayout.Format"/>. An earlier release may have left one in which no node serves: see
+/// <see cref="IsOutdated"/>.</param>
 /// <param name="Members">The nodes; null while the cluster has its initial nodes.</param>
 /// <param name="Before">The nodes of the previous epoch; null if they are unchanged.</param>
 /// <param name="AwaitsZones">Whether a node with a zone has set up the cluster, which has not finished its first move to zones yet. That
@@ -24,7 +26,7 @@ namespace Actors.Protocol.Node.Identity;
 internal sealed record ClusterConfiguration(
     long Epoch,
     IReadOnlyDictionary<string, long> Generations,
-    int Format = FormatRange.V3,
+    int Format = EarlierFormats.Unnamed,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ClusterMembers? Members = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ClusterMembers? Before = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool AwaitsZones = false,
@@ -35,7 +37,7 @@ internal sealed record ClusterConfiguration(
     private const string ContentType = "application/vnd.actors.configuration+json";
 
     /// <summary>The initial configuration of every cluster: epoch 0.</summary>
-    public static ClusterConfiguration First { get; } = new(0, new SortedDictionary<string, long>());
+    public static ClusterConfiguration First { get; } = new(0, new SortedDictionary<string, long>(), FormatRange.Present.Min);
 
     /// <summary>Epoch 1, with the same stores. In it, a new cluster begins to vote on the application's registers: see
     /// <see cref="StartEngine"/>.</summary>
@@ -52,6 +54,11 @@ internal sealed record ClusterConfiguration(
     /// <summary>The nodes whose stores are new in this epoch.</summary>
     [JsonIgnore]
     public IEnumerable<string> Replaced => ReplacedSince(Epoch - 1);
+
+    /// <summary>Whether an earlier release has left the cluster in a format in which no node serves. In such an epoch, the nodes only check
+    /// their stores and finish their inheritance. Then they decide the configuration that is <see cref="Updated"/>.</summary>
+    [JsonIgnore]
+    public bool IsOutdated => Format < FormatRange.Present.Min;
 
     /// <summary>Whether all required members are present: JSON may contain null anywhere.</summary>
     [JsonIgnore]
@@ -106,6 +113,14 @@ internal sealed record ClusterConfiguration(
 
     /// <summary>The next configuration, with the same stores and a later format.</summary>
     public ClusterConfiguration In(int format) => Next() with { Format = format };
+
+    /// <summary>The next configuration after one that <see cref="IsOutdated"/>. Acceptors that were about to leave do so: only the epoch
+    /// right after their inheritance has the smaller quorums.</summary>
+    public ClusterConfiguration Updated() =>
+        (Members is { Remaining: { } remaining } narrowing ? With(narrowing, remaining) : Next()) with
+        {
+            Format = FormatRange.Present.Min,
+        };
 
     /// <summary>The next configuration, which adds a node.</summary>
     /// <param name="members">The present nodes.</param>
@@ -163,7 +178,7 @@ internal sealed record ClusterConfiguration(
     {
         var successions = (Members?.Acceptors.Keys ?? [StoreIds.Clustering]).Select(store => SuccessionOf(store, first)).ToList();
         // The nodes may have added the registers after a move to zones was planned, and these may have heirs where the clustering has none.
-        if (Format >= FormatRange.V10 && Members?.Acceptors.ContainsKey(StoreIds.Registers) == false)
+        if (EarlierFormats.AssumesRegisters(Format) && Members?.Acceptors.ContainsKey(StoreIds.Registers) == false)
             successions.Add(SuccessionOf(StoreIds.Registers, AssumedLayout(first.Nodes)));
         return [.. LayoutOf(StoreIds.Clustering, first).Nodes.Where(node => successions.Any(kind => kind?.Inherits(node) == true))];
     }
@@ -211,14 +226,15 @@ internal sealed record ClusterConfiguration(
     private ClusterConfiguration Next() => this with { Epoch = Epoch + 1, Before = null };
 
     private bool ColocatesAfter(ClusterMembers members) =>
-        Colocates || (Format >= FormatRange.V15 && members.Acceptors.GetValueOrDefault(StoreIds.Registers) == members.Nodes.Count);
+        Colocates || members.Acceptors.GetValueOrDefault(StoreIds.Registers) == members.Nodes.Count;
 
     private ClusterLayout LayoutOf(string store, ClusterLayout first, ClusterMembers? members, long epoch) =>
         new(
             members?.Nodes.Keys ?? first.Nodes,
             members?.Acceptors.GetValueOrDefault(store, first.Quorums.Acceptors) ?? first.Quorums.Acceptors,
             epoch,
-            Format,
+            // Each batch names this format. So in an outdated epoch, no node of an earlier release counts the votes of this one.
+            Math.Max(Format, FormatRange.Present.Min),
             members?.Remaining,
             members?.Zones,
             Colocates && store != StoreIds.Clustering

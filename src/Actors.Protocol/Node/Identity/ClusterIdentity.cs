@@ -42,7 +42,7 @@ internal sealed record ClusterIdentity(string ClusterId, IReadOnlyList<string> N
     /// <summary>The nodes and the acceptors of the cluster's own registers.</summary>
     /// <param name="epoch">See <see cref="ClusterLayout.Epoch"/>.</param>
     /// <param name="format">See <see cref="ClusterLayout.Format"/>.</param>
-    public ClusterLayout ToLayout(long epoch = 0, int format = FormatRange.V3) => new(Nodes, Acceptors, epoch, format);
+    public ClusterLayout ToLayout(long epoch = 0, int format = FormatRange.V16) => new(Nodes, Acceptors, epoch, format);
 
     /// <summary>Whether the cluster has enough nodes for more acceptors than it was set up with.</summary>
     [JsonIgnore]

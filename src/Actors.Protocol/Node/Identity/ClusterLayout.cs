@@ -33,7 +33,7 @@ internal sealed class ClusterLayout
         IEnumerable<string> nodes,
         int acceptors,
         long epoch = 0,
-        int format = FormatRange.V3,
+        int format = FormatRange.V16,
         int? remaining = null,
         IReadOnlyDictionary<string, string>? zones = null,
         bool colocates = false
@@ -52,7 +52,7 @@ internal sealed class ClusterLayout
         IEnumerable<string> nodes,
         QuorumSystem quorums,
         long epoch = 0,
-        int format = FormatRange.V3,
+        int format = FormatRange.V16,
         IReadOnlyDictionary<string, string>? zones = null,
         bool colocates = false
     )
@@ -113,7 +113,7 @@ internal sealed class ClusterLayout
     public bool Colocates { get; }
 
     /// <summary>Whether an accept may trim a state: see <see cref="Accept.Trims"/>. Its acceptors must be those of the old slots.</summary>
-    public bool TrimsRide => Format >= FormatRange.V15 && (Colocates || _everybody is not null);
+    public bool TrimsRide => Colocates || _everybody is not null;
 
     /// <summary>A 63-bit hash of the layout. Every batch carries it.</summary>
     public long Fingerprint { get; }

@@ -9,7 +9,6 @@ namespace Actors.Protocol.Node.Identity;
 /// <param name="Binding">The stores that are bound to the starting node; null if the peer knows of none.</param>
 /// <param name="Opened">The start under which the peer votes; null while it does not vote.</param>
 /// <param name="Stop">The latest stop record of the starting node; null if the peer does not know it.</param>
-/// <param name="Epoch">The epoch of the peer's stores; null from a release that is too old to count as a peer.</param>
 internal sealed record NodeIntroduction(
     string Node,
     ClusterIdentity Cluster,
@@ -17,6 +16,5 @@ internal sealed record NodeIntroduction(
     bool KnowsOpen,
     StoreIds? Binding,
     StartRecord? Opened = null,
-    StopRecord? Stop = null,
-    long? Epoch = 0
+    StopRecord? Stop = null
 );

@@ -123,18 +123,6 @@ internal sealed partial class StartEngine
             .Where(answer => answer.Cluster.Fingerprint == _identity.Fingerprint && _nodes.Contains(answer.Node.Split('@')[0]))
             .DistinctBy(answer => answer.Node)
             .ToList();
-        // A build without epochs would count this node's votes in epoch 0, and the two builds would grant the same locks by different
-        // rules. In a later epoch, such a build finds no quorum.
-        if (
-            _configuration.Epoch == 0
-            && ours.All(answer => answer.Epoch is null or 0)
-            && ours.Find(answer => answer.Epoch is null) is { Node: var earlier }
-        )
-            return new StartStep.Stops(
-                $"Node '{earlier}' runs an earlier version that cannot work beside this one: two callers could get one lock. Stop all "
-                    + "nodes, then start them with this version. Their stores stay as they are."
-            );
-        ours.RemoveAll(answer => answer.Epoch is null);
         var missing = _nodes.Except([_name]).Count() - ours.Count;
         if (_nodes.Count - missing < Majority)
             return new StartStep.Ask();

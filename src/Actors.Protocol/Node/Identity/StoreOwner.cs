@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Actors.Protocol.Register;
+using Actors.Protocol.Upgrades;
 
 namespace Actors.Protocol.Node.Identity;
 
@@ -10,16 +11,16 @@ namespace Actors.Protocol.Node.Identity;
 /// <param name="Nodes">The names of all nodes in ordinal order.</param>
 /// <param name="Acceptors">The number of acceptors of each register.</param>
 /// <param name="Epoch">See <see cref="ClusterLayout.Epoch"/>.</param>
-/// <param name="Format">The format of that epoch; null for the first format.</param>
+/// <param name="Format">The format of that epoch.</param>
 /// <param name="Zones">See <see cref="ClusterLayout.Zones"/>. Null if there are none.</param>
-/// <param name="Remaining">See <see cref="QuorumSystem.Remaining"/>. Null before format <see cref="FormatRange.V10"/>.</param>
+/// <param name="Remaining">See <see cref="QuorumSystem.Remaining"/>.</param>
 /// <param name="Colocates">See <see cref="ClusterLayout.Colocates"/>.</param>
 internal sealed record StoreOwner(
     string Node,
     IReadOnlyList<string> Nodes,
     int Acceptors,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] long Epoch = 0,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Format = null,
+    int Format = EarlierFormats.Unnamed,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyDictionary<string, string>? Zones = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Remaining = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool Colocates = false
@@ -38,19 +39,19 @@ internal sealed record StoreOwner(
     /// <exception cref="StoreException">The store cannot be read or written.</exception>
     public static string? Claim(IRegisterStore store, string node, ClusterLayout layout)
     {
-        var format = layout.Format > FormatRange.V3 ? layout.Format : (int?)null;
         var owner = new StoreOwner(
             node,
             layout.Nodes,
             layout.Quorums.Acceptors,
             layout.Epoch,
-            format,
+            layout.Format,
             layout.Zones.Count > 0 ? layout.Zones : null,
-            format >= FormatRange.V10 ? layout.Quorums.Remaining : null,
+            layout.Quorums.Remaining,
             layout.Colocates
         );
         var bound = Of(store.Read);
-        if (bound is { Epoch: 0, Colocates: false } && bound.Nodes.Count > bound.Acceptors && layout.Colocates && store.Sequence > 0)
+        // A cluster that begins to colocate later has had an epoch in which this node was an heir.
+        if (bound is { Epoch: <= 1, Colocates: false } && bound.Nodes.Count > bound.Acceptors && layout.Colocates && store.Sequence > 0)
             return "The store of registers has votes of an earlier cluster, and a majority of the nodes has set up a new cluster on empty "
                 + "stores, so the store is not used. To keep the earlier data, see 'A majority is lost' in docs/recovery.md. To keep the "
                 + "new cluster, see 'A disk is lost' there.";
@@ -58,8 +59,7 @@ internal sealed record StoreOwner(
             store.Note(NodeKeys.Owner, AcceptorState.Initial with { Chosen = owner.ToProposal() });
         else if (owner.Conflict(bound) is { } conflict)
             return conflict;
-        if (layout.Format >= FormatRange.V15)
-            store.UseRows();
+        store.UseRows();
         return null;
     }
 
@@ -68,7 +68,7 @@ internal sealed record StoreOwner(
     public static StoreOwner? Of(Func<RegisterKey, AcceptorState> read) => OwnRecord.In(read(NodeKeys.Owner), NodeJson.Default.StoreOwner);
 
     /// <summary>The layout in which the store votes.</summary>
-    public ClusterLayout ToLayout() => new(Nodes, Acceptors, Epoch, Format ?? FormatRange.V3, Remaining, Zones, Colocates);
+    public ClusterLayout ToLayout() => new(Nodes, Acceptors, Epoch, Format, Remaining, Zones, Colocates);
 
     private Proposal ToProposal() => OwnRecord.ToProposal(NodeKeys.Owner, this, NodeJson.Default.StoreOwner, ContentType);
 
@@ -79,7 +79,8 @@ internal sealed record StoreOwner(
                 + $"the node begins with epoch {Epoch}. Votes of an epoch that is over "
                 + "could decide differently, so it is not used. Start the node with the latest configuration.";
         var node = Node == bound.Node ? null : $"the node is '{Node}' here, '{bound.Node}' there";
-        if ((node ?? Layout.DifferenceTo(bound.Layout)) is not { } difference)
+        var placement = Colocates == bound.Colocates ? null : "grain states are placed by another rule";
+        if ((node ?? Layout.DifferenceTo(bound.Layout) ?? placement) is not { } difference)
             return null;
         return "The store of registers was used by another node or under another layout: "
             + $"{difference}. Two layouts could decide differently, so it is not used. Give "

@@ -16,9 +16,8 @@ internal sealed record RangeRequest(RangeKind Kind, string Prefix, RegisterKey? 
     /// <summary>For <see cref="RangeKind.NamedHeads"/>: the logs, in the order of their slots.</summary>
     public IReadOnlyList<string> Logs { get; init; } = [];
 
-    /// <summary>The key with which the range ends; null for the end of the prefix. For <see cref="RangeKind.Rows"/> from
-    /// <see cref="FormatRange.V15"/> on. For <see cref="RangeKind.Heads"/> from <see cref="FormatRange.V16"/> on: there it lies
-    /// between two logs, and is the <see cref="StorePage.Upto"/> of the last page.</summary>
+    /// <summary>The key with which the range ends; null for the end of the prefix. For <see cref="RangeKind.Heads"/>, it lies between
+    /// two logs, and is the <see cref="StorePage.Upto"/> of the last page.</summary>
     public RegisterKey? Last { get; init; }
 
     /// <summary>Whether it asks for the heads of the few logs whose names continue <see cref="After"/>, as a grain does for its reminders.
@@ -32,13 +31,6 @@ internal sealed record RangeRequest(RangeKind Kind, string Prefix, RegisterKey? 
     /// <summary>Asks for the heads of some <see cref="Logs"/>.</summary>
     public static RangeRequest HeadsOf(IReadOnlyList<string> logs) =>
         new(RangeKind.NamedHeads, KeySpace.Log, null, logs.Count) { Logs = logs };
-
-    /// <summary>The error for a cluster that has not reached <see cref="FormatRange.V10"/>.</summary>
-    public static NotSupportedException TooEarly(int format) =>
-        new(
-            $"Lists need format {FormatRange.V10}, and the cluster still works in format {format}. Finish the upgrade of all nodes and "
-                + "guests: 'actors status' names what it waits for."
-        );
 
     /// <summary>A key after those that begin with a prefix, for a list that skips them. Only the last character of Unicode sorts
     /// later.</summary>
@@ -64,10 +56,10 @@ internal enum RangeKind
     /// read for the page.</summary>
     Outlines,
 
-    /// <summary>The <see cref="Heads"/> of <see cref="RangeRequest.Logs"/>. From <see cref="FormatRange.V14"/> on.</summary>
+    /// <summary>The <see cref="Heads"/> of <see cref="RangeRequest.Logs"/>.</summary>
     NamedHeads,
 
     /// <summary>Keys without values, which divide the range into about <see cref="RangeRequest.RowsMax"/> parts of similar size on the
-    /// disk. From <see cref="FormatRange.V15"/> on.</summary>
+    /// disk.</summary>
     Splits,
 }

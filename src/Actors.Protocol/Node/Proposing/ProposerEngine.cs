@@ -105,8 +105,7 @@ internal sealed class ProposerEngine
     }
 
     /// <summary>Tells the last decided slot of a log without gaps and its winner, or that the log is empty, if one round trip proves it.
-    /// Otherwise the outcome is unknown, with a guess: see <see cref="Outcome.Slot"/>. The nodes must have reached
-    /// <see cref="FormatRange.V10"/>.</summary>
+    /// Otherwise the outcome is unknown, with a guess: see <see cref="Outcome.Slot"/>.</summary>
     public void ReadLast(Caller caller, SlotKey log, TimeSpan timeout, TimeSpan now)
     {
         _now = now;

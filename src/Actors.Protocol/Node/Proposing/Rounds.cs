@@ -26,9 +26,7 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
             (fast, operation.Rounds) = (false, -1);
         else if (fast && operation.Own is not null)
             fast = peers.IsFastRoundBest(operation, static (peer, now) => peer.Distance(now), now);
-        // Acceptors of an earlier format would let an owner's value replace a fast vote.
-        var asOwner =
-            owned is not null && !(fast && owned.IsShared) && peers.Layout is { Format: >= FormatRange.V10, Quorums.AllowsOwners: true };
+        var asOwner = owned is not null && !(fast && owned.IsShared) && peers.Layout.Quorums.AllowsOwners;
         if (asOwner)
             operation.Rounds = 0;
         Apply(operation, asOwner ? operation.Proposer.BeginAsOwner() : operation.Proposer.Begin(fast), toldBy: null, now);
@@ -192,7 +190,7 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
     /// <summary>Logs are read in bulk, so a slot travels once. Null if all acceptors are to send the value.</summary>
     private DigestRead? BeginDigests(Operation operation, TimeSpan now)
     {
-        if (peers.Layout.Format < FormatRange.V16 || KeySpace.KindOfAny(operation.Key) != KeyKind.System)
+        if (KeySpace.KindOfAny(operation.Key) != KeyKind.System)
             return null;
         (operation.Digests ??= new(operation.Acceptors.Length)).Begin(peers.Quickest(operation, static _ => true, now) ?? 0);
         return operation.Digests;

@@ -70,7 +70,7 @@ internal sealed class RepairRound(ClusterLayout layout, IReadOnlyDictionary<int,
     /// <inheritdoc cref="RepairPlan.Conflict"/>
     public string? Conflict { get; private set; }
 
-    /// <summary>The first request to all nodes. Only from <see cref="FormatRange.V15"/> on.</summary>
+    /// <summary>The first request to all nodes.</summary>
     public static RepairRequest Opening(ClusterLayout layout, Guid newId) => new(RepairKind.Open, layout.Epoch, new(newId), []);
 
     /// <summary>Repairs what the journals name, and empties them. Needs <see cref="HasAllNodes"/>.</summary>

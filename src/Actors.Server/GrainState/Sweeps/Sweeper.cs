@@ -78,9 +78,9 @@ internal sealed class Sweeper(
             Check = Min(Interval, Settling),
             IsDue = (waited, pause) =>
             {
-                var (canList, hasStarted) = (host.ReadsRanges, !seen.IsSubsetOf(before));
-                (before, seen) = (canList ? seen : [], [.. host.Nodes.Select(nodes.Find).OfType<SiloAddress>()]);
-                return canList && (hasStarted || waited >= pause);
+                var hasStarted = !seen.IsSubsetOf(before);
+                (before, seen) = (seen, [.. host.Nodes.Select(nodes.Find).OfType<SiloAddress>()]);
+                return hasStarted || waited >= pause;
             },
         };
         return scheduler.Until(stopping).RunAsync(routine);

@@ -312,7 +312,7 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
     )
     {
         var request = new RangeRequest(kind, prefix, after, int.MaxValue);
-        var (layout, answers) = await pass.AskAsync(() => host.Ranges.AskAllAsync(host.RequireRanges(), request, pass.Token));
+        var (layout, answers) = await pass.AskAsync(() => host.Ranges.AskAllAsync(host.Node, request, pass.Token));
         // A list does without a slow node. The pass needs each one, and would have to begin again.
         foreach (var late in layout.Nodes.Except(answers.Keys).Except(_missed).ToList())
             if (await host.Ranges.AskAgainAsync(host.Node, late, request, layout, pass.Token) is { } answer)

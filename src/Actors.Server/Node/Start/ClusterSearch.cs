@@ -14,7 +14,7 @@ internal sealed partial class ClusterSearch(MembershipSettings settings, KnownCl
     private readonly ClusterIdentity _configured = cluster.Identity;
 
     /// <summary>Finds the cluster's identity and configuration, and has the store note them.</summary>
-    /// <exception cref="ClusteringException">The store belongs to another cluster, or this build cannot read the format.</exception>
+    /// <exception cref="ClusteringException">The store belongs to another cluster, or this build cannot work in its format.</exception>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         cluster.Peers.JoinsAt = settings.Options.Join ? cluster.AddressOf(_node) : null;
@@ -26,6 +26,8 @@ internal sealed partial class ClusterSearch(MembershipSettings settings, KnownCl
         if (found.HasFewAcceptors && cluster.Configuration.Members is null)
             LogFewAcceptors(_node, found.ClusterId, found.Acceptors, found.Nodes.Count, cluster.CommandOf("acceptors 5"));
         cluster.Reconfiguration.Begin(store.Opened);
+        if (cluster.Configuration.IsOutdated)
+            await new StartupQuorum(settings, cluster, voting.Waits).AwaitUpdatersAsync(cancellationToken);
     }
 
     /// <summary>A used store remembers the cluster's identity. For an unused store, the other nodes tell it.</summary>

@@ -109,6 +109,8 @@ internal sealed class NodeStart(MembershipHost node, IServiceProvider silo, Func
         return node.Cluster.Reconfiguration.AttachAsync(StoreIds.Registers, registers);
     }
 
+    public override Task AwaitFormatAsync(CancellationToken cancellationToken) => new FormatWait(node).WaitAsync(cancellationToken);
+
     public override Task AwaitZonesAsync(CancellationToken cancellationToken) => new ZoneWait(node).WaitAsync(cancellationToken);
 
     public override Task AwaitBackupAsync(CancellationToken cancellationToken) =>

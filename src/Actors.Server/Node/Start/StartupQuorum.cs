@@ -52,6 +52,26 @@ internal sealed class StartupQuorum(MembershipSettings settings, KnownCluster cl
             cancellationToken
         );
 
+    /// <summary>Waits until the nodes can update an outdated cluster, or have done so. Until then, the stores stay as an earlier release
+    /// can use them.</summary>
+    public Task AwaitUpdatersAsync(CancellationToken cancellationToken) =>
+        UntilAsync(
+            () => null,
+            answers => IsUpdated(answers) || Ours(answers).Count(answer => answer.Updates) >= _nodes / 2 ? answers : null,
+            Missing,
+            cancellationToken
+        );
+
+    private IEnumerable<NodeDescription> Ours(IEnumerable<NodeDescription> answers) =>
+        answers.Where(answer => answer.Cluster.ClusterId == _identity.ClusterId);
+
+    private bool IsUpdated(IEnumerable<NodeDescription> answers) =>
+        Ours(answers)
+            .Select(answer => answer.Configuration)
+            .Append(cluster.Configuration)
+            .Any(configuration => configuration is { Epoch: > 0, IsOutdated: false });
+
+    /// <exception cref="ClusteringException">The cluster runs in a format in which this release does not serve.</exception>
     private async Task<T> UntilAsync<T>(
         Func<StartRecord?> start,
         Func<IReadOnlyList<NodeDescription>, T?> judge,
@@ -63,11 +83,11 @@ internal sealed class StartupQuorum(MembershipSettings settings, KnownCluster cl
         while (true)
         {
             var answers = await cluster.Peers.DescribeAsync(start(), cancellationToken);
-            // An old node that does not vote counts as down, so it cannot keep an upgraded node from restarting.
-            foreach (var old in answers.Where(answer => answer is { IsTooOld: true, Formats: not null, NotVotingReason: null }))
-                if (old.Cluster.ClusterId == _identity.ClusterId)
-                    throw new ClusteringException(FormatRange.TooOld(old.Node));
-            if (judge(answers) is { } enough)
+            // Any other old node counts as down, so it cannot keep an upgraded node from starting.
+            var old = Ours(answers).FirstOrDefault(answer => answer.IsTooOld && (answer.NotVotingReason is null || answer.IsPaused));
+            if (old is not null && !IsUpdated(answers))
+                throw new ClusteringException(FormatRange.TooOld(old.Node));
+            if (judge([.. answers.Where(answer => !answer.IsTooOld)]) is { } enough)
             {
                 waits.End();
                 return enough;
@@ -82,7 +102,7 @@ internal sealed class StartupQuorum(MembershipSettings settings, KnownCluster cl
         var states = cluster.Peers.Others.Select(node =>
             answers.FirstOrDefault(answer => answer.Node == node) is not { } answer ? cluster.Peers.SilenceOf(node)
             : _identity.DifferenceTo(answer.Cluster) is { } difference ? $"{node} belongs to another cluster ({difference})"
-            : answer.IsTooOld ? $"{node} runs 0.4 or earlier and must be upgraded"
+            : answer.IsTooOld ? $"{node} runs an earlier release and must be upgraded"
             : $"{node} is here"
         );
         return $"waits for {_nodes / 2 + 1} of {_nodes} nodes: {string.Join(", ", states.Prepend($"{settings.Node} is here"))}.";
