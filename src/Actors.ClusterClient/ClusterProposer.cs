@@ -107,12 +107,10 @@ internal sealed class ClusterProposer : ILogPeers, IDisposable
     {
         if (IsDoubted(key) && _decided.Find(key) is { } known)
             return RecallAsync(known, cancellationToken);
-        if (_relayed is null)
-            return LookAsync(key, cancellationToken);
         // A register that is decided already must not wait for a node that has just failed. A follower's next slot hardly ever is.
         if (!SlotKey.TryParse(key, out _))
             _proposer.ReadAsync(key, MessageTimeout, cancellationToken).Ignore();
-        return _relayed.WaitAsync(key, cancellationToken);
+        return _relayed!.WaitAsync(key, cancellationToken);
     }
 
     /// <inheritdoc cref="ILogRegisters.IsRelayed"/>

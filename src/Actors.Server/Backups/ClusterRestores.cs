@@ -15,20 +15,15 @@ namespace Actors.Server.Backups;
 /// interrupted, either no node is open, and a new attempt begins from nothing; or one is, and the others only have to open.</summary>
 /// <param name="requests">Asks the nodes.</param>
 /// <param name="own">This node's own part in backups.</param>
-/// <param name="earlier">The nodes and guests that do not read the latest format.</param>
 /// <param name="silo">What this node's silo is.</param>
 /// <param name="time">The clock.</param>
 internal sealed class ClusterRestores(
     NodeRequests requests,
     BackupNode own,
-    Func<IReadOnlyList<string>> earlier,
     Func<Applicant?> silo,
     TimeProvider time
 )
 {
-    private static readonly TimeSpan FormatPause = TimeSpan.FromMilliseconds(100),
-        FormatTimeout = TimeSpan.FromSeconds(10);
-
     private volatile RestoreAttempt? _attempt;
 
     /// <summary>A sentence for each reason why a restore cannot begin yet; empty if <see cref="BeginAsync"/> can answer.</summary>
@@ -59,11 +54,10 @@ internal sealed class ClusterRestores(
     /// <param name="backup">The id of the backup.</param>
     /// <param name="format">The format of the cluster that made the backup.</param>
     /// <param name="cancellationToken">Ends the call.</param>
-    /// <exception cref="ClusteringException">A node does not answer, is in use or runs an earlier release, or this version does not read
-    /// the backup.</exception>
+    /// <exception cref="ClusteringException">A node does not answer or is in use, or the backup has a later format.</exception>
     public async Task<RestoreAttempt> BeginAsync(Guid backup, int format, bool isDrill, CancellationToken cancellationToken)
     {
-        if (FormatRange.Present.RefusalOfStored(format) is { } refusal)
+        if ((FormatRange.Present with { Max = own.Layout.Format }).RefusalOfStored(format) is { } refusal)
             throw new ClusteringException(refusal);
         // Before any node stops answering: the cluster may be in use, and the command a mistake.
         if (await FindOpenAsync(backup, cancellationToken) is { } open)
@@ -73,7 +67,6 @@ internal sealed class ClusterRestores(
                     : throw new ClusteringException(
                         $"Some nodes already serve data. Finish the restore {(isDrill ? "without" : "with")} --drill."
                     );
-        await RequireFormatAsync(format, cancellationToken);
         var record = new RestoreRecord(backup, Guid.NewGuid(), RestoreStage.Begun, isDrill);
         await requests.AskAllAsync(
             Wire.BeginRestore,
@@ -136,24 +129,6 @@ internal sealed class ClusterRestores(
             throw new ClusteringException(
                 $"Node {applicant.Id.Name} does not fit the backup. {refusal} Then restart the nodes, and run the same command again."
             );
-    }
-
-    /// <summary>A cluster whose last node has just started takes the format within seconds.</summary>
-    private async Task RequireFormatAsync(int format, CancellationToken cancellationToken)
-    {
-        for (var began = time.GetTimestamp(); own.Layout.Format < format; )
-        {
-            if (time.GetElapsedTime(began) >= FormatTimeout)
-                throw new ClusteringException(
-                    $"A restore needs format {format}, and the cluster works in format {own.Layout.Format}. "
-                        + (
-                            earlier() is { Count: > 0 } silos
-                                ? $"Install this release on {string.Join(", ", silos)}, and run the same command again."
-                                : "Run the same command again once all nodes vote. 'actors status' shows what the format waits for."
-                        )
-                );
-            await Task.Delay(FormatPause, time, cancellationToken);
-        }
     }
 
     /// <summary>The attempt that has given everything to all nodes, if some of them are open and others are not.</summary>

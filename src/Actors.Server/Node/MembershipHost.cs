@@ -48,7 +48,7 @@ internal sealed class MembershipHost : ISiloMembership
             OnStored = cut => LastBackup.NoteAsync(cut.TakenAt, cut.Request?.Every),
         };
         Chains = new ChainCuts(Backups, requests, OwnBackups, IdentifyAsync) { OnReport = LastBackup.ReportAsync };
-        Restores = new ClusterRestores(requests, OwnBackups, () => reconfiguration.Earlier, settings.Applicant, time);
+        Restores = new ClusterRestores(requests, OwnBackups, settings.Applicant, time);
         _exchange = new HeartbeatExchange(
             () => peers.Others,
             (other, beats, token) => peers.PostAsync(other, Wire.Alive, beats, token),
