@@ -337,14 +337,14 @@ public sealed class ClientRegistersTests
     }
 
     [Fact]
-    public async Task Who_waits_is_told_by_a_node_at_once()
+    public async Task Without_a_relay_a_wait_is_answered_by_a_node()
     {
         var told = new TaskCompletionSource<Proposal?>();
         _nodes.Waits = () => told.Task;
         var wait = Registers.WaitAsync(Key, Cancel);
         Assert.False(wait.IsCompleted);
         told.SetResult(Own);
-        Assert.Equal(Own, await wait);
+        Assert.Equal(Own, await AdvanceAsync(wait));
     }
 
     [Fact]
@@ -355,16 +355,15 @@ public sealed class ClientRegistersTests
         Assert.Equal(Own, await AdvanceAsync(wait));
     }
 
-    [Theory, InlineData(FormatRange.V3, "waited"), InlineData(FormatRange.V10, "relayed")]
-    public async Task Nodes_are_asked_to_relay_only_in_a_format_in_which_all_can(int format, string told)
+    [Fact]
+    public async Task Nodes_are_asked_to_relay_a_decision()
     {
-        _nodes.Format = format;
         _nodes.Waits = () => Task.FromResult<Proposal?>(Propose("waited"));
         _nodes.Relays = request =>
             request.Added is [var key]
                 ? Task.FromResult(new RelayAnswer(RelayState.Open, [new RelayedDecision(key, Propose("relayed"))]))
                 : new TaskCompletionSource<RelayAnswer>().Task;
-        Assert.Equal(told, Encoding.UTF8.GetString((await Registers.WaitAsync(Key, Cancel)).Value.Bytes.Span));
+        Assert.Equal("relayed", Encoding.UTF8.GetString((await Registers.WaitAsync(Key, Cancel)).Value.Bytes.Span));
     }
 
     [Fact]

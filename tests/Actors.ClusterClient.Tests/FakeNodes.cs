@@ -30,7 +30,7 @@ internal sealed class FakeNodes
     public Func<long, string> NodeOf { get; set; } = route => $"n{(route % 3) + 1}";
 
     /// <summary>The format that the nodes work in.</summary>
-    public int Format { get; set; } = FormatRange.V3;
+    public int Format { get; set; } = FormatRange.Present.Max;
 
     /// <summary>Nodes that are gone. A call to them fails at once.</summary>
     public HashSet<string> Gone { get; } = [];
@@ -46,8 +46,8 @@ internal sealed class FakeNodes
     /// <summary>What a node that is asked to wait answers with.</summary>
     public Func<Task<Proposal?>> Waits { get; set; } = () => new TaskCompletionSource<Proposal?>().Task;
 
-    /// <summary>What a node answers to a request for its relay.</summary>
-    public Func<RelayRequest, Task<RelayAnswer>> Relays { get; set; } = _ => new TaskCompletionSource<RelayAnswer>().Task;
+    /// <summary>What a node answers to a request for its relay. By default it has none, so clients wait by themselves.</summary>
+    public Func<RelayRequest, Task<RelayAnswer>> Relays { get; set; } = _ => Task.FromException<RelayAnswer>(new SiloUnavailableException());
 
     /// <summary>All batches so far: the node that was asked, the one that the batch came in at, and what it said.</summary>
     public IReadOnlyList<(string Node, string Endpoint, AcceptorRequest Request)> Batches

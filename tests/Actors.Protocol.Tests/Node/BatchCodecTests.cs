@@ -58,11 +58,11 @@ public sealed class BatchCodecTests
     [Fact]
     public void A_batch_in_the_format_of_another_epoch_is_refused()
     {
-        var next = new ClusterLayout(Given.ThreeNodes.Nodes, 3, epoch: 1, format: FormatRange.V3 + 1);
+        var next = new ClusterLayout(Given.ThreeNodes.Nodes, 3, epoch: 1, format: 17);
         var batch = BatchCodec.Encode(new AcceptorRequest("x", default, []) { Epoch = 1 }, next);
         Assert.Equal("x", BatchCodec.DecodeRequest(batch, next).From);
         var refused = Assert.Throws<OtherConfigurationException>(() => BatchCodec.DecodeRequest(batch, Given.ThreeNodes));
-        Assert.Contains("works in format 4", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("works in format 17", refused.Message, StringComparison.Ordinal);
     }
 
     /// <summary>Grain calls bring it, and the application sets how large these may be.</summary>

@@ -159,18 +159,14 @@ public sealed class FailingLoopTests : IAsyncDisposable
     {
         var end = new FatalError();
         await using var nodes = new NodeSet();
-        await nodes.StartAsync(name =>
-        {
-            var host = NodeSet.Build(builder =>
+        await nodes.StartBeforeNextFormatAsync(name =>
+            NodeSet.Build(builder =>
             {
                 builder.UseOrleans(silo => silo.UseWriteOnce(options => nodes.Fill(options, name)));
                 if (name == "n1")
                     _clock.AddTo(builder.Services.AddSingleton<IFatalErrorHandler>(end));
-            });
-            if (name == "n3")
-                host.Services.GetRequiredService<MembershipHost>().Formats = new(FormatRange.V3, FormatRange.V10);
-            return host;
-        });
+            })
+        );
         _clock.Fail("AutomaticChanges");
         await _clock.RecoverAsync();
 

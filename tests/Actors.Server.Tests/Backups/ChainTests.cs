@@ -75,16 +75,13 @@ public sealed class ChainTests : IAsyncDisposable, IProgress<BackupEvent>
     }
 
     [Fact]
-    public async Task It_waits_for_its_format_and_begins_anew_when_notes_overflow()
+    public async Task It_begins_anew_when_notes_overflow()
     {
-        await _nodes.StartInFormatAsync(FormatRange.V10);
-        await WriteAsync("ada", "of format 10");
+        await _nodes.StartAsync((silo, name) => silo.UseWriteOnce(options => _nodes.Fill(options, name)));
+        await WriteAsync("ada", "first");
         using var node = Follow();
-        await SaysAsync("need format 14");
         var stores = _nodes.Nodes.Keys.Select(name => _nodes.Services(name).GetRequiredService<RegisterHost>().Node).ToList();
-        Assert.All(stores, store => Assert.Null(store.Inspect(NodeKeys.OwnChanges).Chosen));
-        await _nodes.UpgradeAsync();
-        Assert.Equal(["of format 10"], await ReadAsync(await NextMomentAsync()));
+        Assert.Equal(["first"], await ReadAsync(await NextMomentAsync()));
 
         await LimitAsync(1);
         await Eventually.IsAsync("the notes overflow", async () =>

@@ -91,7 +91,7 @@ public sealed class DamagedRecoveryTests : IDisposable
         foreach (var name in (string[])["cluster", "registers"])
         {
             using var store = RocksDbRegisterStore.Open(Path.Combine(_files.Path, node, name), node, new() { Compress = false });
-            StoreOwner.Claim(store, node, new ClusterLayout(nodes, nodes.Length, format: FormatRange.V10));
+            StoreOwner.Claim(store, node, new ClusterLayout(nodes, nodes.Length));
             var slots =
                 from prefix in groups
                 from number in Enumerable.Range(0, States)

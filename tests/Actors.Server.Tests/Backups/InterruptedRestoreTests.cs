@@ -37,7 +37,7 @@ public sealed class InterruptedRestoreTests : IDisposable
     {
         for (var requests = 0; ; requests++)
         {
-            await StartInAsync(Layout.Format);
+            await StartAsync();
             if (await RestoreAsync(requests) is null)
                 break;
             if (powerIsLost)
@@ -58,41 +58,27 @@ public sealed class InterruptedRestoreTests : IDisposable
 
     [Theory]
     [InlineData(3)]
-    [InlineData(4)]
     [InlineData(10)]
-    public async Task A_restore_needs_only_the_second_format(int ofBackup)
+    [InlineData(15)]
+    public async Task A_backup_of_an_earlier_format_is_restored(int ofBackup)
     {
-        await StartInAsync(FormatRange.V10);
+        await StartAsync();
         Assert.Null(await RestoreAsync(int.MaxValue, ofBackup));
         AssertWhole();
     }
 
-    [Theory]
-    [InlineData(3, 3, 10)]
-    [InlineData(10, 11, 11)]
-    public async Task A_cluster_in_which_an_earlier_release_may_run_takes_no_backup_and_goes_on(int format, int ofBackup, int needed)
+    [Fact]
+    public async Task A_backup_of_a_later_format_is_refused_and_the_cluster_goes_on()
     {
-        await StartInAsync(format);
-
-        var restore = RestoreAsync(int.MaxValue, ofBackup);
-        await Eventually.IsAsync("it gives up", () =>
-        {
-            if (_requests == Layout.Nodes.Count)
-                _time.Advance(TimeSpan.FromMilliseconds(500));
-            return Task.FromResult(restore.IsCompleted);
-        });
-
-        Assert.EndsWith(
-            $"needs format {needed}, and the cluster works in format {format}. Install this release on n3, and run the same command again.",
-            await restore
-        );
+        await StartAsync();
+        Assert.EndsWith("Install a later version here.", await RestoreAsync(int.MaxValue, Layout.Format + 1));
         Assert.All(_cluster!.Nodes.Values, node => Assert.Null(node.NotVotingReason));
     }
 
     [Fact]
     public async Task An_interrupted_drill_is_only_finished_as_a_drill()
     {
-        await StartInAsync(Layout.Format);
+        await StartAsync();
         Assert.NotNull(await RestoreAsync(Layout.Nodes.Count + 1, isDrill: true));
         await _cluster!.StartAsync();
 
@@ -116,21 +102,21 @@ public sealed class InterruptedRestoreTests : IDisposable
         Assert.All(held[0], Assert.NotNull);
     }
 
-    private Task StartInAsync(int format)
+    private Task StartAsync()
     {
         Dispose();
-        _cluster = new(new(Layout.Nodes, 3, format: format), _time);
+        _cluster = new(Layout, _time);
         return _cluster.StartAsync();
     }
 
     /// <param name="requests">How many requests reach a node.</param>
     /// <param name="format">That of the backup.</param>
     /// <returns>Why it did not complete; null if it did.</returns>
-    private async Task<string?> RestoreAsync(int requests, int format = FormatRange.V3, bool isDrill = false, Guid? other = null)
+    private async Task<string?> RestoreAsync(int requests, int format = FormatRange.V16, bool isDrill = false, Guid? other = null)
     {
         _requests = 0;
         var asked = new NodeRequests("", AskAsync, _cluster!.Parts["n1"], _time);
-        var restores = new ClusterRestores(asked, _cluster!.Parts["n1"], () => ["n3"], () => null, _time);
+        var restores = new ClusterRestores(asked, _cluster!.Parts["n1"], () => null, _time);
         try
         {
             var attempt = await restores.BeginAsync(other ?? Backup, format, isDrill, Token);

@@ -37,7 +37,7 @@ public sealed class PurgedBackupTests
     [Fact]
     public async Task A_backup_stays_in_the_latest_generation_and_its_restore_begins_without_purges()
     {
-        var layout = new ClusterLayout(["n1", "n2", "n3"], 3, format: FormatRange.V10);
+        var layout = new ClusterLayout(["n1", "n2", "n3"], 3);
         using BackupNodes old = new(layout, TimeProvider.System),
             restored = new(layout, TimeProvider.System);
         var large = new RegisterValue(new byte[RegisterValue.MaxBytes], "");
@@ -66,11 +66,10 @@ public sealed class PurgedBackupTests
         var restores = new ClusterRestores(
             RequestsTo(restored, (_, _) => true),
             restored.Parts["n2"],
-            () => [],
             () => null,
             TimeProvider.System
         );
-        var attempt = await restores.BeginAsync(backup.Id, FormatRange.V10, isDrill: false, Token);
+        var attempt = await restores.BeginAsync(backup.Id, FormatRange.V16, isDrill: false, Token);
         foreach (var page in pages)
             await restores.RestoreAsync(attempt.Id, page, Token);
         await restores.EndAsync(attempt.Id, Token);
@@ -83,7 +82,7 @@ public sealed class PurgedBackupTests
     public void A_recovery_has_the_new_life_without_the_floor_of_the_old_one()
     {
         using var files = new TempDirectory();
-        var layout = new ClusterLayout(["n1", "n2", "n3", "n4", "n5"], 3, format: FormatRange.V10);
+        var layout = new ClusterLayout(["n1", "n2", "n3", "n4", "n5"], 3);
         var written = Decided(new SlotKey(Purged, 0).Key, StateRecord.Whole(new byte[1])!);
         var directories = WriteStores(files, layout, store => store.Write([written], durable: true));
 
@@ -100,7 +99,7 @@ public sealed class PurgedBackupTests
     public async Task A_recovery_names_a_store_that_has_missed_two_purges(int nodes)
     {
         using var files = new TempDirectory();
-        var layout = new ClusterLayout(Enumerable.Range(1, nodes).Select(number => $"n{number}"), 3, format: FormatRange.V10);
+        var layout = new ClusterLayout(Enumerable.Range(1, nodes).Select(number => $"n{number}"), 3);
         var directories = WriteStores(files, layout, store => new StorePurges(new AcceptorMemory(store)).Apply(2, PurgeList.Empty));
 
         var losses = (await new RecoverJob(directories, null, TimeProvider.System).WriteAsync(new MemoryStream(), Token)).Losses;

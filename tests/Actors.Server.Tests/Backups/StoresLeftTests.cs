@@ -31,7 +31,7 @@ public sealed class StoresLeftTests : IDisposable
 
     private StoresLeft Open(int? remaining, bool isOneNew, bool hasVoted)
     {
-        var layout = new ClusterLayout(Zones.Keys, 5, epoch: 9, FormatRange.V10, remaining, Zones);
+        var layout = new ClusterLayout(Zones.Keys, 5, epoch: 9, FormatRange.V16, remaining, Zones);
         var inherited = InheritanceRecord.Begin(layout.Epoch, since: null) with { HasRegisters = true, IsWhole = true };
         foreach (var node in layout.Nodes.Take(4))
         {

@@ -42,15 +42,13 @@ public sealed class UndecodedBackupTests : IDisposable
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Theory]
-    [InlineData(FormatRange.V14, false)]
-    [InlineData(FormatRange.V15, true)]
-    public async Task Equal_proposals_are_copied_once_all_nodes_can_hash_them(int format, bool isUndecoded)
+    [Fact]
+    public async Task Equal_proposals_are_copied()
     {
         Write(new(new("promised"), new(Ballot.Owner, null, null)), "n2");
         Write(Decided(new("node/n1/own")), "n1");
-        await AssertBackupAsync(format);
-        Assert.Equal([isUndecoded], _wasUndecoded.Distinct());
+        await AssertBackupAsync();
+        Assert.Equal([true], _wasUndecoded.Distinct());
     }
 
     [Theory]
@@ -119,9 +117,9 @@ public sealed class UndecodedBackupTests : IDisposable
             _stores[node].Write([row], durable: false);
     }
 
-    private async Task AssertBackupAsync(int format = FormatRange.V15, string? dropsOut = null)
+    private async Task AssertBackupAsync(string? dropsOut = null)
     {
-        using var nodes = new BackupNodes(new(_stores.Keys, 3, format: format), TimeProvider.System) { Open = node => _stores[node] };
+        using var nodes = new BackupNodes(new(_stores.Keys, 3), TimeProvider.System) { Open = node => _stores[node] };
         await nodes.StartAsync();
         var pages = new List<StorePage>();
         // The clock of the requests stands still, so no answer is too late.

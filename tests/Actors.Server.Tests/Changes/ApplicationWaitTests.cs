@@ -15,13 +15,13 @@ namespace Actors.Server.Tests;
 /// <summary>Servers that are upgraded while their application is stopped.</summary>
 public sealed class ApplicationWaitTests
 {
-    private const int Earlier = FormatRange.V15,
-        Later = FormatRange.V16;
+    private const int Earlier = FormatRange.V16,
+        Later = Earlier + 1;
 
     private static readonly SiloId Web = new("web", "127.0.0.1:1@1");
 
     private static readonly SiloDeclaration Application = new(
-        "0.8",
+        "0.9",
         Earlier,
         "default",
         new Dictionary<string, string> { ["cart"] = "" },
@@ -30,8 +30,8 @@ public sealed class ApplicationWaitTests
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Theory(Timeout = Hang.AfterMs), InlineData(false), InlineData(true)]
-    public async Task The_format_waits_for_an_operator_or_the_upgraded_application(bool returns)
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task The_format_waits_for_an_operator_or_the_application()
     {
         await using var nodes = new NodeSet(1);
         await nodes.StartAsync(_ => Server(nodes, Earlier));
@@ -51,7 +51,12 @@ public sealed class ApplicationWaitTests
         Assert.Equal(Earlier, status.Format);
         Assert.Contains("the stopped application. The wait", status.Next, StringComparison.Ordinal);
 
-        await (returns ? nodes.StartGuestAsync("web") : cluster.BeginFormatAsync(false, Token));
+        await nodes.StartGuestAsync("web");
+        await Eventually.IsAsync("the format waits for the guest instead", async () =>
+            await cluster.GetStatusAsync(Token) is { Format: Earlier, AwaitsApplicationUntil: null, EarlierGuests: ["web"] }
+        );
+        await nodes.StopAsync("web");
+        await cluster.BeginFormatAsync(false, Token);
         await Eventually.IsAsync("the format begins", async () =>
             await cluster.GetStatusAsync(Token) is { Format: Later, AwaitsApplicationUntil: null }
         );
@@ -92,7 +97,7 @@ public sealed class ApplicationWaitTests
             )
         );
         var node = host.Services.GetRequiredService<MembershipHost>();
-        (node.Formats, node.Clients.SilenceMax) = (new(FormatRange.V3, format), TimeSpan.Zero);
+        (node.Formats, node.Clients.SilenceMax) = (new(Earlier, format), TimeSpan.Zero);
         return host;
     }
 }

@@ -11,13 +11,13 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Actors.Server.Tests;
 
-/// <summary>Nodes that read one more format than the first, beside nodes that do not.</summary>
+/// <summary>Nodes that read one more format than this release, beside nodes that do not.</summary>
 public sealed class AutomaticChangesTests
 {
-    private const int Later = FormatRange.V10;
+    private const int Later = FormatRange.V16 + 1;
 
-    private static readonly FormatRange Old = new(FormatRange.V3, FormatRange.V3),
-        New = new(FormatRange.V3, Later);
+    private static readonly FormatRange Old = FormatRange.Present,
+        New = new(Old.Min, Later);
 
     [Fact]
     public async Task Nodes_are_upgraded_one_by_one_and_back_until_all_read_the_next_format()
@@ -25,7 +25,7 @@ public sealed class AutomaticChangesTests
         await using var nodes = await StartAsync(Old);
         await RestartAsync(nodes, New, "n1", "n2");
         await RestartAsync(nodes, Old, "n2", "n1");
-        Assert.All(nodes.Names, name => Assert.Equal(FormatRange.V3, nodes[name].Configuration.Format));
+        Assert.All(nodes.Names, name => Assert.Equal(Old.Max, nodes[name].Configuration.Format));
 
         await RestartAsync(nodes, New, nodes.Names);
 
@@ -35,7 +35,7 @@ public sealed class AutomaticChangesTests
         nodes.Formats = Old;
         var refused = await Assert.ThrowsAsync<ClusteringException>(() => nodes.StartAsync("n3"));
         Assert.Equal(
-            "The cluster works in format 10, and this version reads formats 3 to 3. Install a later version here.",
+            "The cluster works in format 17, and this version reads formats up to 16. Install a later version here.",
             refused.Message
         );
         await nodes.StopAsync("n3");
@@ -85,17 +85,11 @@ public sealed class AutomaticChangesTests
     }
 
     [Fact]
-    public async Task A_new_cluster_waits_for_a_node_that_it_has_not_seen_and_then_all_agree_on_the_step()
+    public async Task A_new_cluster_begins_in_the_latest_format_without_its_third_node()
     {
         await using var nodes = new BareNodes { Formats = New };
         await Task.WhenAll(nodes.StartAsync("n1"), nodes.StartAsync("n2"));
-        await RestartAsync(nodes, Old, "n3");
-        Assert.Null(nodes["n3"].NotVotingReason);
-
-        await RestartAsync(nodes, New, "n3");
-
-        await WorkInAsync(nodes, Later);
-        Assert.All(nodes.Names, name => Assert.Equal(2, nodes[name].Configuration.Epoch));
+        Assert.Equal((1, Later), (nodes["n1"].Configuration.Epoch, nodes["n1"].Configuration.Format));
     }
 
     [Fact]
@@ -150,8 +144,9 @@ public sealed class AutomaticChangesTests
     [Fact]
     public async Task A_step_that_was_decided_goes_on_without_the_node_that_proposed_it()
     {
-        await using var nodes = new BareNodes(5) { Formats = New };
+        await using var nodes = new BareNodes(5) { Formats = Old };
         await Task.WhenAll(nodes.Names.SkipLast(1).Select(name => nodes.StartAsync(name)));
+        await RestartAsync(nodes, New, nodes.Names.SkipLast(1));
         await ProposeAsync(nodes["n1"]);
         await nodes.StopAsync("n1");
 
@@ -167,9 +162,8 @@ public sealed class AutomaticChangesTests
     public async Task A_node_that_does_not_read_the_new_format_stops_voting_and_says_what_to_install()
     {
         await using var nodes = new BareNodes { Formats = Old };
-        var old = nodes.StartAsync("n3");
-        nodes.Formats = New;
-        await Task.WhenAll(old, nodes.StartAsync("n1"), nodes.StartAsync("n2"));
+        await nodes.StartAllAsync();
+        await RestartAsync(nodes, New, "n1", "n2");
 
         await ProposeAsync(nodes["n1"]);
 
@@ -205,17 +199,10 @@ public sealed class AutomaticChangesTests
     }
 
     [Theory]
-    [InlineData(5, true, FormatRange.V16, true)]
-    [InlineData(5, true, FormatRange.V15, true)]
-    [InlineData(5, false, FormatRange.V15, false)]
-    [InlineData(5, true, FormatRange.V14, false)]
-    [InlineData(7, true, FormatRange.V15, false)]
-    public void A_large_cluster_is_set_up_to_colocate_only_by_a_majority_of_empty_nodes_that_can(
-        int all,
-        bool isEmpty,
-        int format,
-        bool colocates
-    )
+    [InlineData(5, true, true)]
+    [InlineData(5, false, false)]
+    [InlineData(7, true, false)]
+    public void A_large_cluster_is_set_up_to_colocate_only_by_a_majority_of_empty_nodes(int all, bool isEmpty, bool colocates)
     {
         var identity = ClusterIdentity.New("c", ["n1", "n2", "n3"]);
         var node = new NodeDescription("n1", identity, default, 1, null, true, false, false, false, 1, null, null, null)
@@ -225,12 +212,12 @@ public sealed class AutomaticChangesTests
         };
 
         var first = AutomaticChanges.First(
-            [node, node with { Node = "n2" }, node with { Node = "n3", Formats = new(FormatRange.V3, format), IsEmpty = isEmpty }],
+            [node, node with { Node = "n2" }, node with { Node = "n3", IsEmpty = isEmpty }],
             all,
             FormatRange.Present.Max
         );
 
-        Assert.Equal((colocates, colocates ? format : FormatRange.V3), (first.Colocates, first.Format));
+        Assert.Equal((colocates, FormatRange.Present.Max), (first.Colocates, first.Format));
     }
 
     private static async Task<BareNodes> StartAsync(FormatRange formats)

@@ -9,8 +9,8 @@ namespace Actors.Server.Tests;
 /// <summary>What an operator does with nodes, and how a test sees that they have forgotten nothing.</summary>
 internal static class ChangeSteps
 {
-    /// <summary>The refusals that tell an operator to wait for a node, a change or a format, and to retry.</summary>
-    private const string Temporary = "Another change |(does|do) not vote|Start it with an empty data directory|retry once it has begun";
+    /// <summary>The refusals that tell an operator to wait for a node or a change, and to retry.</summary>
+    private const string Temporary = "Another change |(does|do) not vote|Start it with an empty data directory";
 
     private static readonly RegisterKey[] Keys = [.. Enumerable.Range(0, 20).Select(number => new RegisterKey($"orders/{number}"))];
 

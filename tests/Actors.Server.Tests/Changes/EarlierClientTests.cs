@@ -16,8 +16,7 @@ namespace Actors.Server.Tests;
 /// <summary>A new format waits for the Orleans clients that do not read it.</summary>
 public sealed class EarlierClientTests
 {
-    private const int Any = int.MaxValue,
-        Before = FormatRange.V10;
+    private const int Any = int.MaxValue;
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
@@ -64,21 +63,19 @@ public sealed class EarlierClientTests
     public async Task A_client_is_named_on_each_of_its_paths_and_the_format_begins_when_the_last_earlier_one_is_gone()
     {
         await using var nodes = new NodeSet();
-        await nodes.StartInFormatAsync(Before);
-        await nodes.StartGuestAsync("guest");
-        var (n1, cluster) = (nodes.Services("n1").GetRequiredService<MembershipHost>(), Operator("guest"));
+        await nodes.StartBeforeNextFormatAsync(node =>
+            NodeSet.Build(builder => builder.UseOrleans(silo => silo.UseWriteOnce(options => nodes.Fill(options, node))))
+        );
+        var (n1, cluster) = (nodes.Services("n1").GetRequiredService<MembershipHost>(), nodes.Services("n2").GetRequiredService<IClusterOperator>());
         var (address, endpoint) = (n1.Addresses["n1"], nodes.Services("n1").GetRequiredService<AcceptorEndpoint>());
         var handshake = await endpoint.HandshakeAsync();
         var read = new AcceptorRequest($"client:{Guid.NewGuid():N}", default, [], [new RegisterMessage(new RegisterKey("a"), new Read())]);
         var batch = BatchCodec.Encode(read with { Epoch = handshake.Epoch }, handshake.ToLayout());
-        using var present = SiloHosts.Build(builder => builder.UseOrleansClient(client => client.UseWriteOnce(Fill)));
-        await present.StartAsync(Token);
-        var registers = present.Services.GetRequiredService<IRegisters>();
-        var awaited = registers.WaitAsync(new RegisterKey("late"), Token);
-        await registers.WriteOnce<string>("early").TryInitializeAsync("a", Token);
+        var later = read with { Epoch = handshake.Epoch, From = $"{read.From}:{NodeSet.WithNextFormat.Max}" };
+        n1.Clients.SilenceMax = TimeSpan.FromDays(1);
+        await endpoint.ProcessAsync(handshake.Fingerprint, "n1", BatchCodec.Encode(later, handshake.ToLayout()));
         await NamesAsync();
 
-        n1.Clients.SilenceMax = TimeSpan.FromDays(1);
         await endpoint.ProcessAsync(handshake.Fingerprint, "n1", batch);
         await NamesAsync("via n1");
         await ForgetAsync();
@@ -107,15 +104,6 @@ public sealed class EarlierClientTests
         Assert.Null(await cluster.BeginFormatAsync(cancellationToken: Token));
 
         await upgraded;
-        await registers.WriteOnce<string>("late").TryInitializeAsync("b", Token);
-        await awaited;
-        // A guest leaves nothing behind.
-        var guest = nodes.Services("guest").GetRequiredService<ILocalSiloDetails>().SiloAddress;
-        Assert.Null(await n1.Paxos.Identity.ReadAsync(new($"{KeySpace.Format}{guest.ToParsableString()}"), Token));
-
-        void Fill(Hosting.WriteOnceClientOptions options) => options.Nodes["n1"] = nodes.Nodes["n1"];
-
-        IClusterOperator Operator(string silo) => nodes.Services(silo).GetRequiredService<IClusterOperator>();
 
         Task StatusAsync(string what, Predicate<ClusterStatus> holds) =>
             Eventually.IsAsync(what, async () => holds(await cluster.GetStatusAsync(Token)));
@@ -130,23 +118,6 @@ public sealed class EarlierClientTests
             n1.Clients.SilenceMax = TimeSpan.Zero;
             return NamesAsync();
         }
-    }
-
-    [Fact(Timeout = Hang.AfterMs)]
-    public async Task A_guest_and_its_decisions_outlast_the_step_from_the_format_before()
-    {
-        await using var nodes = new NodeSet();
-        await nodes.StartInFormatAsync(FormatRange.Present.Max - 1);
-        await nodes.StartGuestAsync("guest");
-        Assert.Equal(FormatRange.Present.Max - 1, nodes.Services("n1").GetRequiredService<MembershipHost>().Configuration.Format);
-        await Of("guest", "early").TryInitializeAsync("a", Token);
-
-        await nodes.UpgradeAsync();
-
-        await Of("guest", "late").TryInitializeAsync("b", Token);
-        Assert.Equal(("a", "b"), (await Of("n3", "early").WaitForValueAsync(Token), await Of("n3", "late").WaitForValueAsync(Token)));
-
-        IWriteOnce<string> Of(string silo, string key) => nodes.Services(silo).GetRequiredService<IRegisters>().WriteOnce<string>(key);
     }
 
     [Fact(Timeout = Hang.AfterMs)]

@@ -6,7 +6,7 @@ namespace Actors.Server.Tests;
 
 public sealed class FormatHoldTests
 {
-    private const int First = FormatRange.V3,
+    private const int First = FormatRange.V16,
         Later = First + 1;
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -26,7 +26,7 @@ public sealed class FormatHoldTests
         Assert.All(nodes.Names, name => Assert.Equal(First, nodes[name].Configuration.Format));
         Assert.Null(await nodes["n3"].Hold.BeginAsync(despiteClients: true, Token));
 
-        await nodes["n1"].InLatestFormatAsync();
+        await Eventually.IsAsync("the format begins", () => Task.FromResult(nodes["n1"].Configuration.Format == Later));
         Assert.Null(await nodes["n1"].Hold.BeginAsync(despiteClients: true, Token));
         Assert.Equal(new FormatOrder(), await nodes["n1"].Hold.ReadAsync(Later, Token));
     }

@@ -110,11 +110,7 @@ public sealed class StoreKindTests : IAsyncDisposable
 
     private CleanupRecord? CleanupOf(string name) => CleanupRecord.Of(Registers(name).Node.Inspect);
 
-    private async Task StartAllAsync()
-    {
-        await Task.WhenAll(_silos.Names.Select(_silos.StartAsync));
-        await Node("n1").InLatestFormatAsync();
-    }
+    private Task StartAllAsync() => Task.WhenAll(_silos.Names.Select(_silos.StartAsync));
 
     private async Task DecideWithoutN3Async()
     {

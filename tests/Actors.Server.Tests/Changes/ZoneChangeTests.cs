@@ -100,21 +100,19 @@ public sealed class ZoneChangeTests
     }
 
     [Fact]
-    public async Task Zones_wait_for_their_format_and_for_the_command_and_wrong_ones_are_refused()
+    public async Task Zones_wait_for_the_command_and_wrong_ones_are_refused()
     {
-        await using var nodes = new BareNodes { Formats = new(FormatRange.V3, FormatRange.V3) };
+        await using var nodes = new BareNodes();
         await nodes.StartAllAsync();
         await DecideAllAsync(nodes["n1"], "shipped");
-        await RefusesAsync(Zones("abc"), "Zones need format 10, and the cluster works in format 3.");
         await RefusesAsync(null, "No node has a zone in its settings.");
-        nodes.Formats = FormatRange.Present;
         foreach (var (name, zone) in Zones("abc"))
         {
             await nodes.StopAsync(name);
             await nodes.StartAsync(name, options => options.Zone = zone);
         }
         var n1 = nodes["n1"];
-        Assert.False((await n1.InLatestFormatAsync()).AwaitsZones);
+        Assert.False(n1.Configuration.AwaitsZones);
 
         await RefusesAsync(Zones("aab"), "No zone may hold more than 1 of 3 acceptors, so a (n1, n2), b (n3) have room for only 2.");
         await RefusesAsync(Zones("ab"), "Every node needs a zone, and there is none for n3.");

@@ -73,7 +73,7 @@ internal sealed class BareNodes : IAsyncDisposable
     /// <summary>Nodes that are made from now on are configured with another address of a node.</summary>
     public void Relocate(string name) => _addresses[name] = $"127.0.0.1:{FreePorts.One()}";
 
-    /// <summary>No node proposes before all listen, so a new cluster has its latest format in epoch 1.</summary>
+    /// <summary>No node proposes before all listen, so all take part in the setup of a new cluster.</summary>
     public async Task StartAllAsync()
     {
         var (wrap, missing, allListen) = (
@@ -179,12 +179,5 @@ internal static class MembershipHostExtensions
         var next = NodeKeys.Configuration(node.Configuration.Epoch + 1);
         await node.CreateAutomaticChanges().StepAsync(CancellationToken.None);
         Assert.Null(await node.Paxos.Identity.ReadAsync(next, CancellationToken.None));
-    }
-
-    /// <summary>The configuration of a new cluster, which has taken one step more if a node came late.</summary>
-    public static async Task<ClusterConfiguration> InLatestFormatAsync(this MembershipHost node)
-    {
-        await Eventually.IsAsync("the latest format has begun", () => Task.FromResult(node.Configuration.Format == node.Formats.Max));
-        return node.Configuration;
     }
 }

@@ -230,43 +230,16 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
     {
         await using var nodes = new NodeSet();
         await StartNodesAsync(nodes);
-        var later = FormatRange.Present.Max + 1;
+        var later = NodeSet.WithNextFormat.Max;
         var members = nodes.Nodes.Keys.Select(node => nodes.Services(node).GetRequiredService<MembershipHost>()).ToList();
-        var present = (await Task.WhenAll(members.Select(member => member.InLatestFormatAsync())))[0];
         foreach (var member in members)
-            member.Formats = new FormatRange(FormatRange.V3, later);
-        await members[0].DecideAsync(present.In(later));
+            member.Formats = NodeSet.WithNextFormat;
+        await members[0].DecideAsync(members[0].Configuration.In(later));
         await Eventually.IsAsync("all nodes work in the later format", () =>
             Task.FromResult(members.TrueForAll(member => member.Configuration.Format == later))
         );
         var refused = await Assert.ThrowsAsync<ClusteringException>(() => nodes.StartGuestAsync("guest"));
         Assert.EndsWith("Install a later version here.", refused.Message, StringComparison.Ordinal);
-    }
-
-    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
-    public async Task A_new_format_begins_under_a_guest_that_reads_it()
-    {
-        await using var nodes = new NodeSet();
-        await nodes.StartAsync(node =>
-            Build(node, new FormatRange(FormatRange.V3, node == "n3" ? FormatRange.V3 : FormatRange.Present.Max))
-        );
-        await nodes.StartGuestAsync("guest");
-        var registers = nodes.Services("guest").GetRequiredService<IRegisters>();
-        await DecideAsync(registers, "before");
-        var cluster = nodes.Services("n1").GetRequiredService<IClusterOperator>();
-        Assert.Equal(FormatRange.V3, (await cluster.GetStatusAsync(Token)).Format);
-
-        await nodes.UpgradeAsync();
-
-        await DecideAsync(registers, "after");
-        Assert.Equal(FormatRange.Present.Max, (await cluster.GetStatusAsync(Token)).Format);
-
-        IHost Build(string node, FormatRange formats)
-        {
-            var host = NodeSet.Build(builder => builder.UseOrleans(silo => silo.UseWriteOnce(o => nodes.Fill(o, node))));
-            host.Services.GetRequiredService<MembershipHost>().Formats = formats;
-            return host;
-        }
     }
 
     /// <summary>What a guest remembers of the old stores would keep the new ones from voting, and its table would be the latest.</summary>

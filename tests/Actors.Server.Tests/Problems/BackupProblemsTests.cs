@@ -34,15 +34,11 @@ public sealed class BackupProblemsTests
     }
 
     [Fact(Timeout = Hang.AfterMs)]
-    public async Task The_status_follows_the_backups_through_an_upgrade_and_restarts()
+    public async Task The_status_follows_the_backups_through_restarts()
     {
         await using var nodes = new NodeSet();
-        await nodes.StartInFormatAsync(FormatRange.V10);
+        await nodes.StartAsync((silo, node) => silo.UseWriteOnce(o => nodes.Fill(o, node)));
         await Get<IRegisters>("n1").WriteOnce<int>("data").TryInitializeAsync(1, cancellationToken: Token);
-        Assert.Contains("from format 14 on", await Own("n1").ExpectAsync(null), StringComparison.Ordinal);
-        Assert.Null(await UntilAsync("n1", problem: null));
-
-        await nodes.UpgradeAsync();
         await UntilAsync("n1", ("backup-missing", IsNotice: true));
         await Own("n2").NoteAsync(DateTimeOffset.UtcNow.AddDays(-2), every: null);
         await UntilAsync("n1", ("backup-old", IsNotice: false));

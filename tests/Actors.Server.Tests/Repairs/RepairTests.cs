@@ -60,16 +60,12 @@ public sealed class RepairTests : IAsyncDisposable
     }
 
     [Fact(Timeout = Hang.AfterMs)]
-    public async Task Gaps_from_an_earlier_format_are_filled_and_a_lone_vote_is_not_copied()
+    public async Task A_gap_is_filled_and_a_lone_vote_is_not_copied()
     {
-        await _nodes.StartInFormatAsync(FormatRange.V14);
+        await _nodes.StartAsync((silo, node) => silo.UseWriteOnce(options => _nodes.Fill(options, node)));
         var (gap, lone, value) = (new RegisterKey("gap"), new RegisterKey("lone"), Value());
         await SendAsync(gap, new Accept(Ballot.Owner, value), "n1", "n2");
         await SendAsync(lone, new Accept(Ballot.Owner, value), "n1");
-        Assert.Contains("format 15", (await SyncAsync()).Refusal);
-        Assert.All((await StatusAsync()).Nodes, node => Assert.Null(node.Sync));
-
-        await _nodes.UpgradeAsync();
 
         Assert.True((await SyncAsync()).InSync);
         Assert.Equal((value, null), (Store("n3").Inspect(gap).Chosen, Store("n3").Inspect(lone).Held));

@@ -17,7 +17,7 @@ namespace Actors.Server.Tests;
 /// <summary>Three nodes with their schedulers and repairs: in virtual time, without Orleans, and with the default options.</summary>
 internal sealed class VirtualNodes : IAsyncDisposable
 {
-    public static readonly ClusterLayout Layout = new(["n1", "n2", "n3"], 3, format: FormatRange.V15);
+    public static readonly ClusterLayout Layout = new(["n1", "n2", "n3"], 3);
 
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(100);
 

@@ -17,6 +17,9 @@ internal sealed class NodeSet : SiloHosts
     public NodeSet(int nodes = 3) =>
         Nodes = FreePorts.Cluster(nodes).Split(',').Select(node => node.Split('=')).ToDictionary(node => node[0], node => node[1]);
 
+    /// <summary>The formats of a release that adds one.</summary>
+    public static FormatRange WithNextFormat { get; } = new(FormatRange.Present.Min, FormatRange.Present.Max + 1);
+
     /// <summary>The only place where the nodes are listed.</summary>
     public IReadOnlyDictionary<string, string> Nodes { get; private set; }
 
@@ -37,43 +40,31 @@ internal sealed class NodeSet : SiloHosts
     public Task StartAsync(Action<ISiloBuilder, string> configure) =>
         StartAsync(node => Build(builder => builder.UseOrleans(silo => configure(silo, node))));
 
-    /// <summary>Starts all nodes. If one came late, a new cluster changes its format afterwards, and no test expects that.</summary>
-    public async Task StartAsync(Func<string, IHost> build)
-    {
-        await Task.WhenAll(Nodes.Keys.Select(node => StartAsync(node, build(node))));
-        var nodes = Nodes.Keys.Select(node => Services(node).GetService<MembershipHost>()).OfType<MembershipHost>().ToList();
-        if (!nodes.TrueForAll(HasFormat))
-            await Eventually.IsAsync("all vote in their latest format", () =>
-                Task.FromResult(nodes.TrueForAll(node => HasFormat(node) && node.NotVotingReason is null))
-            );
+    public Task StartAsync(Func<string, IHost> build) => Task.WhenAll(Nodes.Keys.Select(node => StartAsync(node, build(node))));
 
-        bool HasFormat(MembershipHost node) => node.Configuration.Format >= nodes.Min(each => each.Formats.Max);
+    /// <summary>Starts three nodes, of which the first two read a format that is yet to come. <see cref="UpgradeAsync"/> lets it
+    /// begin.</summary>
+    public async Task StartBeforeNextFormatAsync(Func<string, IHost> build)
+    {
+        // The cluster begins in the latest format of the nodes that set it up.
+        await Task.WhenAll(StartAsync("n2", Later(build("n2"))), StartAsync("n3", build("n3")));
+        await StartAsync("n1", Later(build("n1")));
+
+        static IHost Later(IHost host)
+        {
+            host.Services.GetRequiredService<MembershipHost>().Formats = WithNextFormat;
+            return host;
+        }
     }
 
-    /// <summary>Starts all nodes, of which the last one reads only an earlier format until <see cref="UpgradeAsync"/>.</summary>
-    public Task StartInFormatAsync(int format, Action<ISiloBuilder>? configure = null) =>
-        StartAsync(node =>
-        {
-            var host = Build(builder =>
-                builder.UseOrleans(silo =>
-                {
-                    silo.UseWriteOnce(options => Fill(options, node));
-                    configure?.Invoke(silo);
-                })
-            );
-            if (node == Nodes.Keys.Last())
-                host.Services.GetRequiredService<MembershipHost>().Formats = new(FormatRange.V3, format);
-            return host;
-        });
-
-    /// <summary>Lets the latest format begin, and waits until the registers of all nodes are in it.</summary>
+    /// <summary>Lets the next format begin, and waits until the registers of all nodes are in it.</summary>
     public Task UpgradeAsync()
     {
         foreach (var node in Nodes.Keys)
             Services(node).GetRequiredService<MembershipHost>().Clients.SilenceMax = TimeSpan.Zero;
-        Services(Nodes.Keys.Last()).GetRequiredService<MembershipHost>().Formats = FormatRange.Present;
-        return Eventually.IsAsync("the latest format begins", () =>
-            Task.FromResult(Nodes.Keys.All(node => Services(node).GetRequiredService<RegisterHost>().Format == FormatRange.Present.Max))
+        Services("n3").GetRequiredService<MembershipHost>().Formats = WithNextFormat;
+        return Eventually.IsAsync("the next format begins", () =>
+            Task.FromResult(Nodes.Keys.All(node => Services(node).GetRequiredService<RegisterHost>().Format == WithNextFormat.Max))
         );
     }
 

@@ -145,7 +145,7 @@ public sealed class CleanupTests
     [Fact]
     public void A_trim_does_not_bring_a_deleted_decision_back()
     {
-        var (slot, value) = (Stale(number => new SlotKey($"{GrainLogKinds.States}Default/state/cart", number).Key), Proposal());
+        var (slot, value) = (Stale(number => new SlotKey($"{GrainLogKinds.States}Default/state/cart{number}", 1).Key), Proposal());
         _acceptors.Process([new(slot, new Accept(Ballot.Owner, value)), new(slot, new Learn(value))], default);
         Run(Added);
         _acceptors.Process([new(slot, new Trim())], default);

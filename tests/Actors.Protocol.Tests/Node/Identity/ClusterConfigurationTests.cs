@@ -30,7 +30,7 @@ public sealed class ClusterConfigurationTests
     public void It_is_read_as_it_was_written()
     {
         var proposal = ClusterConfiguration.First.Replacing("n3").Proposal;
-        Assert.Equal("""{"epoch":1,"generations":{"n3":1},"format":3}""", System.Text.Encoding.UTF8.GetString(proposal.Value.Bytes.Span));
+        Assert.Equal("""{"epoch":1,"generations":{"n3":1},"format":16}""", System.Text.Encoding.UTF8.GetString(proposal.Value.Bytes.Span));
         Assert.Equal(proposal, ClusterConfiguration.Decode(proposal.Value).Proposal);
         Assert.Throws<JsonException>(() => ClusterConfiguration.Decode(new RegisterValue("{}"u8.ToArray(), "")));
     }
@@ -39,7 +39,33 @@ public sealed class ClusterConfigurationTests
     public void One_that_was_written_before_there_were_formats_has_the_first()
     {
         var written = new RegisterValue("""{"epoch":1,"generations":{"n3":1}}"""u8.ToArray(), "");
-        Assert.Equal(FormatRange.V3, ClusterConfiguration.Decode(written).Format);
+        Assert.Equal(3, ClusterConfiguration.Decode(written).Format);
+    }
+
+    /// <summary>Acceptors of an earlier release would let an owner's value replace a fast vote, and misread purges.</summary>
+    [Fact]
+    public void An_outdated_one_takes_no_batch_of_an_earlier_release()
+    {
+        var first = new ClusterLayout(Nodes, 3);
+        var layout = (ClusterConfiguration.Serving with { Format = 15 }).LayoutOf(StoreIds.Registers, first);
+        var batch = BatchCodec.Encode(new AcceptorRequest("n2", default, []) { Epoch = 1 }, new ClusterLayout(Nodes, 3, 1, format: 15));
+        Assert.Throws<OtherConfigurationException>(() => BatchCodec.DecodeRequest(batch, layout));
+    }
+
+    [Fact]
+    public void An_update_has_no_heirs_and_lets_acceptors_go_that_were_about_to_leave()
+    {
+        var first = new ClusterLayout(["n1", "n2", "n3", "n4", "n5"], 5);
+        var members = new ClusterMembers(
+            first.Nodes.ToDictionary(node => node, _ => "127.0.0.1:7100"),
+            new Dictionary<string, int> { [StoreIds.Clustering] = 5, [StoreIds.Registers] = 5 }
+        );
+
+        var updated = (ClusterConfiguration.Serving with { Format = 14 }).With(members, acceptors: 3).Updated();
+
+        var quorums = updated.LayoutOf(StoreIds.Registers, first).Quorums;
+        Assert.Equal((3, 16, 3, null), (updated.Epoch, updated.Format, quorums.Acceptors, quorums.Remaining));
+        Assert.Empty(updated.HeirsOf(first));
     }
 
     [Fact]

@@ -33,10 +33,9 @@ public sealed class ColocationTests
         );
 
     [Theory]
-    [InlineData(3, FormatRange.V15, true)]
-    [InlineData(3, FormatRange.V14, false)]
-    [InlineData(4, FormatRange.V15, false)]
-    public void A_growing_cluster_colocates_if_all_its_nodes_were_acceptors(int nodes, int format, bool colocates)
+    [InlineData(3, true)]
+    [InlineData(4, false)]
+    public void A_growing_cluster_colocates_if_all_its_nodes_were_acceptors(int nodes, bool colocates)
     {
         var first = new ClusterLayout(Twelve[..nodes], 3);
         var members = new ClusterMembers(
@@ -44,7 +43,7 @@ public sealed class ColocationTests
             new Dictionary<string, int> { [StoreIds.Clustering] = 3, [StoreIds.Registers] = 3 }
         );
 
-        var grown = ClusterConfiguration.Serving.In(format).Adding(members, "n9", "127.0.0.1:7190");
+        var grown = ClusterConfiguration.Serving.Adding(members, "n9", "127.0.0.1:7190");
 
         var decided = ClusterConfiguration.Decode(grown.Removing(grown.Members!, "n1").Proposal.Value);
         Assert.Equal(colocates, decided.LayoutOf(StoreIds.Registers, first).Colocates);
@@ -59,7 +58,7 @@ public sealed class ColocationTests
         if (hasVoted)
             store.Write([new(new SlotKey(Cart, 0).Key, AcceptorState.Initial with { Chosen = Given.Proposal() })], durable: true);
 
-        var refusal = StoreOwner.Claim(store, "n1", new ClusterLayout(Twelve, 3, epoch: 1, FormatRange.V15, colocates: true));
+        var refusal = StoreOwner.Claim(store, "n1", new ClusterLayout(Twelve, 3, epoch: 1, colocates: true));
 
         Assert.Equal((hasVoted, !hasVoted), (refusal is not null, StoreOwner.Of(store.Read)!.ToLayout().Colocates));
     }

@@ -58,6 +58,14 @@ public sealed class GoldenRecordsTests
         Assert.Equal(ClusterIdentity.Of("c", Layout).Fingerprint, ClusterIdentity.Decode(lines["layout"]).Fingerprint);
     }
 
+    [Fact]
+    public void An_owner_without_a_format_has_the_first_one()
+    {
+        var written = new RegisterValue("""{"node":"n1","nodes":["n1","n2","n3"],"acceptors":3}"""u8.ToArray(), "application/json");
+        var owner = StoreOwner.Of(key => AcceptorState.Initial with { Chosen = Of(key, written) })!;
+        Assert.Equal(("n1", 3, 0, 3), (owner.Node, owner.Acceptors, owner.Epoch, owner.Format));
+    }
+
     // As the start of a node binds it.
     private static Proposal Of(RegisterKey key, RegisterValue value) => IdentityProposal.Of(key, value);
 

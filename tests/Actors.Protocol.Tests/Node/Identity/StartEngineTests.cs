@@ -58,28 +58,7 @@ public sealed class StartEngineTests
         Assert.False(_gate.Admits(Data));
         Assert.IsType<StartStep.Votes>(engine.OnMoved());
         Assert.True(_gate.Admits(Data));
-        Assert.Equal((1, 3), (next.Epoch, next.Format));
-    }
-
-    [Fact]
-    public void A_node_of_a_build_without_epochs_is_refused_by_name_while_the_cluster_is_in_epoch_0()
-    {
-        BeBound();
-        var earlier = Answer("n3") with { Epoch = null };
-        var reason = Assert.IsType<StartStep.Stops>(Start().OnAnswers([Answer("n2"), earlier])).Reason;
-        Assert.StartsWith("Node 'n3' runs an earlier version", reason);
-        Assert.Contains("Stop all nodes, then start them with this version.", reason);
-        Assert.False(_gate.Admits(NodeKeys.Stores("n2")));
-    }
-
-    /// <summary>It has no quorum any more, so it must not keep this node from starting. Neither does it count.</summary>
-    [Fact]
-    public void A_node_of_a_build_without_epochs_is_nobody_in_a_later_epoch()
-    {
-        BeBound();
-        var (earlier, later) = (Answer("n3") with { Epoch = null }, Answer("n2") with { Epoch = 1 });
-        Assert.IsType<StartStep.Ask>(Ask(Start(), later, earlier));
-        Assert.IsType<StartStep.Decide>(Ask(Start(), later, earlier, Answer("n4")));
+        Assert.Equal((1, 16), (next.Epoch, next.Format));
     }
 
     [Fact]

@@ -22,7 +22,7 @@ public sealed class StoreHistoryTests
     {
         _epochs.Add(_epochs[1].Adding(Members, "n4", "there:1"));
         _epochs.Add(_epochs[2].Removing(_epochs[2].Members!, "n1"));
-        _epochs.Add(_epochs[3].In(FormatRange.V14));
+        _epochs.Add(_epochs[3].In(17));
         foreach (var configuration in _epochs.Skip(1))
             _decided[NodeKeys.Configuration(configuration.Epoch)] = configuration.Proposal;
     }
@@ -106,7 +106,7 @@ public sealed class StoreHistoryTests
             new Dictionary<string, int> { [StoreIds.Clustering] = 5 }
         );
         var zones = first.Nodes.Zip("aabbc").ToDictionary(node => node.First, node => $"{node.Second}");
-        var step = ClusterConfiguration.First.In(FormatRange.V10).Planning(members, zones).NextZone().NextZone();
+        var step = ClusterConfiguration.Serving.Planning(members, zones).NextZone().NextZone();
         Assert.Equal(first.Nodes, step.HeirsOf(first));
     }
 

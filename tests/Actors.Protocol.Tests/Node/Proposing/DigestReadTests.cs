@@ -15,11 +15,9 @@ public sealed class DigestReadTests
         ClassicVote = new(Classic, new(Classic, Large), null),
         Decision = AcceptorState.Initial with { Chosen = Large };
 
-    [Theory]
-    [InlineData(FormatRange.V15, 3)]
-    [InlineData(FormatRange.V16, 1)]
-    public void A_slot_that_is_stored_as_votes_comes_from_one_node_and_its_hints_have_no_value(int format, int copies) =>
-        Assert.Equal((Large, copies, 0), Read([FastVote, FastVote, FastVote], format: format));
+    [Fact]
+    public void A_slot_that_is_stored_as_votes_comes_from_one_node_and_its_hints_have_no_value() =>
+        Assert.Equal((Large, 1, 0), Read([FastVote, FastVote, FastVote]));
 
     [Fact]
     public void A_vote_beyond_the_quorum_gets_its_hint_without_the_value_too() =>
@@ -71,11 +69,10 @@ public sealed class DigestReadTests
     /// <summary>Reads the slot from n1, n2 and n3, of which n1 answers last. No acceptor may be asked to vote.</summary>
     private static (Proposal? Value, int Fetched, int Sent) Read(
         AcceptorState[] states,
-        Trouble trouble = Trouble.None,
-        int format = FormatRange.V16
+        Trouble trouble = Trouble.None
     )
     {
-        var layout = new ClusterLayout(["n1", "n2", "n3"], 3, epoch: 1, format);
+        var layout = new ClusterLayout(["n1", "n2", "n3"], 3, epoch: 1);
         var (engine, now, late) = (NewEngine(layout), Ms(0), new List<Batch>());
         var (value, fetched, sent) = ((Proposal?)null, 0, 0);
         engine.Read(new TestCaller(), Slot, Ms(5000), now);

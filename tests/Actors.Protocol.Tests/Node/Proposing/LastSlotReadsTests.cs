@@ -14,7 +14,7 @@ public sealed class LastSlotReadsTests
     private static readonly LastSlot Version = new(3, AcceptorState.Initial with { Chosen = Proposal() });
 
     private readonly ProposerEngine _engine = new(
-        new ClusterLayout(Enumerable.Range(1, 20).Select(node => $"n{node}"), 3, epoch: 1, FormatRange.V15, colocates: true),
+        new ClusterLayout(Enumerable.Range(1, 20).Select(node => $"n{node}"), 3, epoch: 1, colocates: true),
         new ProposerIds("n1", 1, new Random(1)),
         new ProposerOptions(),
         new Random(1)

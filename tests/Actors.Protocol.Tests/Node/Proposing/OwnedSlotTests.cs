@@ -151,12 +151,11 @@ public sealed class OwnedSlotTests
     }
 
     [Theory]
-    [InlineData(3, FormatRange.V3)]
-    [InlineData(5, FormatRange.V10)]
-    [InlineData(1, FormatRange.V10)]
-    public void Slots_have_no_owners_in_earlier_formats_or_with_other_quorums(int acceptors, int format)
+    [InlineData(5)]
+    [InlineData(1)]
+    public void Slots_have_no_owners_with_other_quorums(int acceptors)
     {
-        var nodes = new Nodes(acceptors, format);
+        var nodes = new Nodes(acceptors);
         nodes.Write();
         Assert.Equal(new Cost(Trips: 1, Messages: acceptors, Syncs: acceptors, Ballot.Fast), nodes.Write());
     }
@@ -205,9 +204,9 @@ public sealed class OwnedSlotTests
         private readonly List<Batch> _late = [];
         private long _next;
 
-        public Nodes(int acceptors = 3, int format = FormatRange.V10, string proposer = "n1")
+        public Nodes(int acceptors = 3, string proposer = "n1")
         {
-            var layout = new ClusterLayout(Enumerable.Range(1, acceptors).Select(number => $"n{number}"), acceptors, format: format);
+            var layout = new ClusterLayout(Enumerable.Range(1, acceptors).Select(number => $"n{number}"), acceptors);
             Engine = new ProposerEngine(layout, new ProposerIds(proposer, 1, new Random(1)), new ProposerOptions(), new Random(1));
             Acceptors = layout.Nodes.ToDictionary(node => node, _ => new AcceptorEngine(new MemoryStore(), new StoreMark(1, 0)));
         }

@@ -155,7 +155,7 @@ public sealed class PortTests(TlsNodes cluster)
             node.Addresses.ToDictionary(other => other.Key, other => other.Value.ToString()),
             new Dictionary<string, int> { [StoreIds.Clustering] = 3 }
         );
-        await node.DecideAsync((await node.InLatestFormatAsync()).Adding(members, "n4", "127.0.0.1:1"));
+        await node.DecideAsync(node.Configuration.Adding(members, "n4", "127.0.0.1:1"));
         await Eventually.IsAsync("n4 is added", () => Task.FromResult(node.Registers.Layout.Nodes.Contains("n4")));
 
         using var caller = new Caller(own.Certificates.Of(ClusterRole.Node, "n3"));
