@@ -26,7 +26,7 @@ internal static class Welcome
             cluster == ClusterOptions.DefaultClusterId ? null : $"  --Orleans:ClusterId={cluster}",
             "  --Orleans:Clustering:ProviderType=WriteOnce --Orleans:Clustering:Votes=false",
             .. node.Nodes.Select(each => $"  --Orleans:Clustering:Nodes:{each.Key}={each.Value}"),
-            node.Tls is not null ? "  and Orleans:Clustering:Tls:CaFile, :CertificateFile and :KeyFile of 'actors certificates node guest'"
+            node.Tls is not null ? "  and Orleans:Clustering:Tls:CaFile, :CertificateFile and :KeyFile from: actors certificates node guest"
             : node.Insecure ? "  --Orleans:Clustering:Insecure=true"
             : null,
             "Ctrl-C stops the server.",

@@ -172,11 +172,11 @@ public sealed record ClusterStatus
             var clients =
                 EarlierClients.Count == 0 ? ""
                 : DespiteClients ? $" It does not wait for client {string.Join(", client ", EarlierClients)}."
-                : " Upgrade or stop those clients, or leave them behind with 'actors format begin --despite-clients'.";
+                : " Upgrade or stop those clients, or leave them behind: actors format begin --despite-clients";
             var application = AwaitsApplicationUntil is { } until
                 ? $" The wait for the application ends at {until:u}, or with 'actors format begin'."
                 : "";
-            return $"format {LatestFormat} {next}{clients}{application}";
+            return $"format {LatestFormat} {next}{application}{clients}";
         }
     }
 

@@ -74,7 +74,7 @@ internal static class StoreAdvice
     /// <returns>Null for any other failure.</returns>
     internal static StoreException? WithCommand(Exception? failure, string node) =>
         failure is StoreException { IsDamage: true }
-            ? new($"{failure.Message} The command for that is 'actors replace {node}'.", failure.InnerException)
+            ? new($"{failure.Message} The command for that is: actors replace {node}", failure.InnerException)
             : null;
 
     /// <summary>The advice for a failure. The operating system and RocksDB tell the cause only in their messages.</summary>

@@ -57,8 +57,8 @@ internal sealed class ToolRunner(ToolOptions options, Terminal terminal, TimePro
                 ? "Either the nodes do not use TLS, or they have certificates of another authority than --tls-ca."
                 : "If the cluster uses TLS, give --tls-ca, --tls-cert and --tls-key."
             : $"If other nodes run, list all nodes: --node HOST:PORT,HOST:PORT,HOST:PORT, or the same in {ToolOptions.NodeVariable}. "
-                + "Otherwise start the nodes with their data. Only if all disks are lost, start them with the option Restore, and run "
-                + "'actors restore BACKUP'.";
+                + "Otherwise start the nodes with their data. Only if all disks are lost, start them with the option Restore, and run: "
+                + "actors restore BACKUP";
 
     /// <summary>Who asks, for the log of the nodes. With TLS they know it from the certificate.</summary>
     private static string Name { get; } = Encoding.ASCII.GetString(Encoding.ASCII.GetBytes($"{UserName()}@{Environment.MachineName}"));

@@ -180,7 +180,7 @@ public sealed class ScrubTests : IDisposable
 
     private void RequireOut()
     {
-        const string Command = "'actors replace node-1'";
+        const string Command = ": actors replace node-1";
         Assert.Contains(Command, _store.Failure?.Message);
         Assert.Contains(Command, Assert.Throws<StoreException>(_store.Reopen).Message);
         _store.Dispose();

@@ -38,7 +38,7 @@ public sealed class CertificateEndTests : IDisposable
     [Theory]
     [InlineData(90, 0, "^$")]
     [InlineData(20, 0, "The authority .* expires on .* No certificate lasts longer")]
-    [InlineData(-1, 2, "The authority .* expired on .* makes a new authority")]
+    [InlineData(-1, 2, "The authority .* expired on .* make a new authority: actors certificates init --directory DIR")]
     public async Task A_new_certificate_tells_of_the_end_of_its_authority(int left, int exitCode, string error)
     {
         Authority(left);

@@ -133,7 +133,7 @@ internal sealed class CertificateFiles
                             ? $"The certificate is for cluster '{other}': set that ClusterId (--cluster-id of actors-node), or create "
                             : "Create "
                     )
-                    + "a CA with 'actors certificates init --id CLUSTER_ID --directory DIR', and new certificates in that directory."
+                    + "a CA, and then new certificates in its directory: actors certificates init --id CLUSTER_ID --directory DIR"
                 : $"{nameof(ClusterTlsOptions)}.{nameof(ClusterTlsOptions.RoleOf)} gives it no role.";
         return null;
     }

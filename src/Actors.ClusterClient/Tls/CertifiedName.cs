@@ -45,7 +45,7 @@ internal sealed record CertifiedName(ClusterRole Role, string Name)
         Role == least || Role == ClusterRole.Node || least == ClusterRole.Client ? null
         : least == ClusterRole.Node ? $"a node's certificate is required, and this certificate belongs to {this}."
         : $"the certificate belongs to {this}, and {(least == ClusterRole.Operator ? "operators" : "Orleans clients")} need the role "
-            + $"{NameOf(least)}: 'actors certificates {NameOf(least)} NAME' makes such a certificate.";
+            + $"{NameOf(least)}. To make such a certificate: actors certificates {NameOf(least)} NAME";
 
     /// <summary>Why it may do what none of some roles may; null if it may do what one of them may.</summary>
     public string? ProblemAs(IReadOnlyList<ClusterRole> any) => any.Any(role => ProblemAs(role) is null) ? null : ProblemAs(any[0]);

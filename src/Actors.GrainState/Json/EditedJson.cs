@@ -34,7 +34,7 @@ internal static class EditedJson
                 return $"The JSON is the plain form, which has '{member.Name}' in the place of an object. {Remedy}";
             if (member.Value.ValueKind is JsonValueKind.String && IsMisplaced(member, header, objects))
                 return $"The keys of an object were reordered, as by jsonb, so the grain would read '{member.Name}' as data. {Remedy} "
-                    + "If the key is data, use 'actors state set --raw'.";
+                    + "If the key is data, use the option --raw of 'actors state set'.";
             if (ProblemOf(member.Value, objects) is { } problem)
                 return problem;
         }

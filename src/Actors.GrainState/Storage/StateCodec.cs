@@ -67,7 +67,7 @@ internal sealed class StateCodec(
             foreach (var loss in report.Losses)
                 if (loss.Kind is LossKind.NoMember && !change.MayHaveMore && OwnJson is not null)
                     return $"{loss.Class} has no member '{loss.Member}', so the grain would lose its value. Correct the name, or remove "
-                        + "the member. 'actors state set --raw' keeps it.";
+                        + "the member. The option --raw of 'actors state set' keeps it.";
             var isTyped = change is { IsRevert: false, IsCopy: false };
             if (report.Misfit is { } misfit && (isTyped || !report.IsSecondOpinion))
                 return $"{misfit} Give a value that the member can hold. Write a number as 1234.56, and a date as 2026-12-31.";

@@ -5,7 +5,7 @@ internal sealed class SettingsException(string message) : Exception(message)
 {
     /// <summary>The packages refuse a setting, and name it by its key.</summary>
     public static SettingsException Of(OrleansConfigurationException refusal) =>
-        new($"{refusal.Message} --help names the option for each setting.");
+        new($"A setting is invalid (--help names its option). {refusal.Message}");
 
     /// <summary>Other machines would reach an address without TLS.</summary>
     /// <param name="address">What would be open.</param>

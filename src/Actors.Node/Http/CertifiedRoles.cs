@@ -39,13 +39,13 @@ internal sealed class CertifiedRoles : IAuthorizationMiddlewareResultHandler
                 StatusCodes.Status403Forbidden,
                 NodeProblems.Forbidden,
                 "Permission denied",
-                $"'{name}' is a writer, and this call is for operators: 'actors certificates operator NAME' makes their certificates."
+                $"'{name}' is a writer, and this call is for operators. To make their certificates: actors certificates operator NAME"
             )
             : new(
                 StatusCodes.Status403Forbidden,
                 NodeProblems.NoCertificate,
                 "A client certificate is required",
                 "This server answers only callers with a certificate of its cluster, at an https:// address of --urls. "
-                    + "'actors certificates operator NAME' makes one for the dashboard, and 'client NAME' for metrics and the API."
+                    + "For metrics and the API, the role client suffices. To make one for the dashboard: actors certificates operator NAME"
             );
 }

@@ -4,7 +4,7 @@ namespace Actors.Operations;
 internal static class FileRights
 {
     private const string Remedy =
-        "Give the files to the user that makes the backups, as in 'chown -R USER DIRECTORY', and run the command again as that user.";
+        "Give the files with chown to the user that makes the backups, and run the command again as that user.";
 
     public static bool AreMissing(Exception exception) =>
         exception is UnauthorizedAccessException or { InnerException: UnauthorizedAccessException };

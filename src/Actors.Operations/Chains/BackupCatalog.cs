@@ -165,7 +165,10 @@ internal sealed partial class BackupCatalog
 
     /// <summary>Says that the directory lacks what a caller has named.</summary>
     public BackupException Lacks(string what) =>
-        new(string.Join(' ', Problems.Prepend($"'{Path}' has no {what}. 'actors backup list DIR --all' shows the ids.")));
+        new(
+            string.Join(' ', Problems.Prepend($"'{Path}' has no {what}."))
+                + $" To see the ids: actors backup list {ShellText.Quote(System.IO.Path.GetFullPath(Path))} --all"
+        );
 
     /// <summary>Says why it has no moment.</summary>
     public BackupException NoBackups() =>

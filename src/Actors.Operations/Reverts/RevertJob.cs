@@ -147,8 +147,8 @@ internal sealed class RevertJob(ILiveData data, ClusterStatus cluster, RevertOpt
             throw new RefusedException(
                 file.IsFinished
                     ? $"'{file.Path}' is the undo file of another revert. Name a new file."
-                    : $"'{file.Path}' belongs to an unfinished revert with other times or options. Finish that with 'actors state revert "
-                        + "--resume FILE', undo it with 'actors state undo FILE', or name a new undo file."
+                    : $"'{file.Path}' belongs to an unfinished revert with other times or options. Name a new undo file, undo that "
+                        + "revert with 'actors state undo', or finish it: actors state revert --resume FILE"
             );
         if (file.IsFinished)
             throw new RefusedException($"'{file.Path}' belongs to a run that has ended. For a new one, move that file away.");

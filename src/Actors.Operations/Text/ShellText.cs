@@ -19,6 +19,10 @@ internal static class ShellText
             ? (remedy[..(colon + 1)], remedy[(colon + 2)..])
             : (remedy, null);
 
+    /// <summary>Two messages, one after the other. After a command, the second begins a new line.</summary>
+    public static string Append(string first, string second) =>
+        $"{first}{(Split(first.Split('\n')[^1]).Command is null ? ' ' : '\n')}{second}";
+
     /// <summary>The words, each as one argument.</summary>
     public static string Join(params IEnumerable<string> words) => string.Join(' ', words.Select(Quote));
 

@@ -182,8 +182,8 @@ internal sealed class NodeChange(
     private string? Unsettled(IEnumerable<string> heirs) =>
         heirs.FirstOrDefault() is not { } heir
             ? null
-            : $"Another change is under way: {heir} has not inherited everything yet. Wait until {statusCommand} shows that it has, then "
-                + "retry.";
+            : $"Another change is under way: {heir} has not inherited everything yet. Retry once the status shows that it has: "
+                + statusCommand;
 
     private async Task<string?> DecideAsync(
         ClusterConfiguration next,
@@ -196,6 +196,6 @@ internal sealed class NodeChange(
         );
         // What the caller asks this node next is answered in that configuration.
         await reconfiguration.MoveToAsync(decided, cancellationToken);
-        return isAsked(decided) ? null : $"Another change was decided first. Wait until {statusCommand} shows that it is done, then retry.";
+        return isAsked(decided) ? null : $"Another change was decided first. Retry once the status shows that it is done: {statusCommand}";
     }
 }

@@ -31,7 +31,7 @@ internal sealed partial class Removal(
         !IsRemoved ? null
         : _isDone ? Done
         : $"The cluster has removed this node, and the other nodes may still need what it holds. Keep its data directory until "
-            + $"{statusCommand()} says that it may be deleted.";
+            + $"the status says that it may be deleted: {statusCommand()}";
 
     /// <param name="registers">The registers of the clustering.</param>
     /// <param name="hasRegisters">Whether the node has a store for the application's registers.</param>

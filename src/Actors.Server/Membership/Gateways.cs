@@ -27,7 +27,7 @@ internal sealed class Gateways(TableVersions versions, RetryingRegisters registe
     {
         var table = refusal() is null ? await ReadAsync().WaitAsync(cancellationToken) : versions.Known;
         if (table.Version == 0 && refusal() is { } reason)
-            throw new ClusteringException($"This node does not know the gateways yet: {reason} Ask another node.");
+            throw new ClusteringException($"This node does not know the gateways yet, so ask another node. {reason}");
         var active = table.Rows.Where(row => row.Status == SiloStatus.Active && row.ProxyPort != 0).ToList();
         // A gateway reads each call that it passes on, and a server lacks the application's types. It serves only if no other silo does.
         var hasApplication = active.Exists(row => row.Role != Server);

@@ -1,3 +1,4 @@
+using Actors.Operations;
 using Actors.Server.Clustering;
 using Actors.Server.Clustering.Hosting;
 using Microsoft.Extensions.Options;
@@ -24,10 +25,13 @@ internal sealed class MembershipWait(ISiloMembership membership, IOptions<WriteO
         catch (TimeoutException exception)
         {
             throw new ClusteringException(
-                $"'{membership.Name}' has not met a majority of the nodes within {timeout.TotalSeconds:0.#} s: it "
-                    + $"{membership.WaitsBecause ?? "is still opening its stores."} Start the nodes at the same time, or set "
-                    + $"{nameof(WriteOnceClusteringOptions)}.{nameof(WriteOnceClusteringOptions.StartTimeout)}; zero waits as long as "
-                    + "it takes.",
+                ShellText.Append(
+                    $"'{membership.Name}' has not met a majority of the nodes within {timeout.TotalSeconds:0.#} s: it "
+                        + (membership.WaitsBecause ?? "is still opening its stores."),
+                    "Start the nodes at the same time, or set "
+                        + $"{nameof(WriteOnceClusteringOptions)}.{nameof(WriteOnceClusteringOptions.StartTimeout)}; zero waits as long as "
+                        + "it takes."
+                ),
                 exception
             );
         }

@@ -1,4 +1,5 @@
 using Actors.ClusterClient.Direct;
+using Actors.Operations;
 using Actors.Protocol.Node.Identity;
 using Actors.Runtime;
 using Actors.Server.Changes;
@@ -82,9 +83,9 @@ internal sealed class KnownCluster
     public NodeAddress? AddressOf(string node) =>
         Peers.AddressOf(node) is { } transport ? _settings.Options.ToNodeAddress(transport) : null;
 
-    /// <summary>A command line of the operators' tool, for messages.</summary>
-    /// <param name="command">The command and its arguments, as in "replace n2".</param>
+    /// <summary>A command line of the operators' tool, for the end of a message.</summary>
+    /// <param name="command">The command and its quoted arguments, as in "replace n2".</param>
     /// <param name="at">The node to ask; null for this node.</param>
     public string CommandOf(string command, string? at = null) =>
-        $"'actors {command}{(AddressOf(at ?? _settings.Node) is { } address ? $" --node {address}" : "")}'";
+        $"actors {command}{(AddressOf(at ?? _settings.Node) is { } address ? $" --node {ShellText.Quote($"{address}")}" : "")}";
 }

@@ -1,3 +1,4 @@
+using Actors.Operations;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Runtime;
@@ -34,7 +35,8 @@ internal sealed class MembershipPaxos(MembershipSettings settings, KnownCluster 
     public Gateways Gateways => _gateways ?? throw settings.NotRunning();
 
     /// <summary>Why the node does not vote, with the remedy and what its start waits for; null if it votes.</summary>
-    public string? NotVotingReason => Refusal is { } refusal && voting.WaitsBecause is { } waits ? $"{refusal} The node {waits}" : Refusal;
+    public string? NotVotingReason =>
+        Refusal is { } refusal && voting.WaitsBecause is { } waits ? ShellText.Append(refusal, $"The node {waits}") : Refusal;
 
     /// <summary>Whether the stores vote, and only <see cref="VotingState.Pause"/> keeps the node from serving.</summary>
     public bool IsPaused => voting.Pause is { } pause && Refusal == pause;

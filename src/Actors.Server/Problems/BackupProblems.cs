@@ -19,14 +19,14 @@ internal static class BackupProblems
                 reported?.Report.Damage,
                 reported is { Report.IsDenied: true }
                     ? "Correct the owner of the files with chown, and restart the follower. Keep the chain."
-                    : "Check the volume. Replace the file with its off-site copy, or delete the chain with 'actors backup delete FOLDER'."
+                    : "Check the volume. Replace the file with its off-site copy, or delete the chain: actors backup delete FOLDER"
             ),
             Of(ProblemNames.BackupClock, reported?.Report.Clock, "Set the clock that is wrong."),
             Of(
                 ProblemNames.BackupKept,
                 reported?.Report.Kept,
                 "Erased states stay in these backups. Delete the chains that you do not need. "
-                    + "'actors backup list DIRECTORY' has the commands."
+                    + "The list has the commands: actors backup list DIRECTORY"
             ),
         ];
 
@@ -54,14 +54,14 @@ internal static class BackupProblems
                 Subject,
                 FormattableString.Invariant($"The last backup is as of {last.TakenAt.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC, ")
                     + $"and the cluster expects one every {Amounts.OfTime(every)}. A restore would lose all later writes.",
-                "Read the log of 'actors backup', and start it again. If you now back up less often, run 'actors backup expect TIME'.",
+                "Read the log of 'actors backup', and start it again. If you now back up less often, run: actors backup expect TIME",
                 last.OverdueAt
             ),
             null when IsMissing(survey) => new(
                 ProblemNames.BackupMissing,
                 Subject,
                 "This cluster has never been backed up.",
-                "Run 'actors backup DIRECTORY --follow'. If the data needs no backup, run 'actors backup expect none'.",
+                "If the data needs no backup, give 'actors backup expect' the value none. Otherwise run: actors backup DIRECTORY --follow",
                 survey.Since
             ),
             _ => null,

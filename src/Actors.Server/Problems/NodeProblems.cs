@@ -78,8 +78,8 @@ internal static class NodeProblems
                 ? "One node may be down, as in a cluster of three. Any two nodes down stop nearly everything, because each log needs "
                     + "registers on both of them."
                 : "Each version of the membership has 3 acceptors. With two nodes down, silos may be unable to join or leave.",
-            (count == 4 ? "To tolerate two, add a fifth node, and run 'actors acceptors 5'." : "To tolerate two, run 'actors acceptors 5'.")
-                + (ofRegisters ? " To survive a zone, spread the nodes evenly over three zones, and run 'actors zones'." : ""),
+            (ofRegisters ? "To survive a zone, spread the nodes evenly over three zones, and run 'actors zones'. " : "")
+                + $"To tolerate two nodes down, {(count == 4 ? "add a fifth node, and " : "")}run: actors acceptors 5",
             survey.Since
         );
     }

@@ -6,7 +6,7 @@ namespace Actors.Server.Problems;
 /// <summary>Finds the next step for nodes that do not vote, from the state of all nodes. A step that gives up data comes last.</summary>
 internal sealed class Outage
 {
-    private const string Restore = "Run 'actors restore BACKUP'.";
+    private const string Restore = "Run: actors restore BACKUP";
 
     private readonly ClusterSurvey _survey;
     private readonly Dictionary<string, NodeFault> _faults;
@@ -125,11 +125,10 @@ internal sealed class Outage
             : $"If you still have the last disk of {string.Join(" or ", findable)}, start that node with that disk. Otherwise";
         string[] left = [.. _survey.Layout.Nodes.Except(Down(FaultKind.Empty))];
         return left is []
-            ? $"{first} start a new cluster with the option Restore, and run 'actors restore BACKUP'."
-            : $"{first} stop all nodes, and save what is left on {Amounts.OfNames(left)}: "
-                + $"'actors recover FILE {string.Join(' ', left.Select(node => $"--from DATA_OF_{node}"))} --accept-data-loss'. "
-                + "Then start a new cluster with the option Restore, and run 'actors restore FILE'. See \"A majority is lost\" in "
-                + "docs/recovery.md.";
+            ? $"{first} start a new cluster with the option Restore, and run: actors restore BACKUP"
+            : $"{first} stop all nodes, read \"A majority is lost\" in docs/recovery.md, and save what is left on {Amounts.OfNames(left)} "
+                + "for a restore into a new cluster: "
+                + $"actors recover FILE {string.Join(' ', left.Select(node => $"--from DATA_OF_{node}"))} --accept-data-loss";
     }
 
     /// <summary>The nodes whose absence makes the cluster refuse to replace a node. Those of its own zone may be down.</summary>

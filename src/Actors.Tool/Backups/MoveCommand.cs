@@ -96,7 +96,9 @@ internal static class MoveCommand
     {
         try
         {
-            return await cluster.CallAsync(BackupOperations.FindRestoreWaits, new(), token) is [_, ..] all ? string.Join(' ', all) : null;
+            return await cluster.CallAsync(BackupOperations.FindRestoreWaits, new(), token) is [_, ..] all
+                ? all.Aggregate(ShellText.Append)
+                : null;
         }
         catch (UnreachableException exception) when (IsAbsence(exception))
         {

@@ -58,7 +58,8 @@ internal static class RecoverCommand
                     Losses = losses,
                     Missing = missing,
                 },
-                $"{losses}\n{path}: {summary}.\nStart a new cluster, and restore it there: {program.CommandOf($"restore {path}")}"
+                $"{losses}\n{path}: {summary}.\nStart a new cluster with the option Restore, and restore the file there: "
+                    + program.CommandOf($"restore {ShellText.Quote(path)}")
                     + (missing is [] ? "" : $"\nincomplete: {string.Join(' ', missing)}")
             );
         });

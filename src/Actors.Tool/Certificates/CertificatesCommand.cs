@@ -154,8 +154,8 @@ internal static class CertificatesCommand
             var (authority, now) = (folder.ReadAuthority(), runner.Time.GetUtcNow());
             var end = CertificateEnd.OfAuthorities([authority.Certificate], folder.AuthorityFile, now).FirstOrDefault();
             var advice =
-                $"{end?.Detail} No certificate lasts longer: "
-                + $"'{program.CommandOf("certificates init")} --directory DIR' makes a new authority.";
+                $"{end?.Detail} No certificate lasts longer. To make a new authority: "
+                + program.CommandOf("certificates init --directory DIR");
             if (authority.Certificate.NotAfter <= now)
                 throw new UsageException(advice);
             using var certificate = authority.Issue(

@@ -96,7 +96,7 @@ internal sealed class TlsFiles(string role, Func<string, string?>? environment =
             using var certificate = X509Certificate2.CreateFromPem(Read(file));
             return CertifiedName.ClusterOf(certificate)
                 ?? throw new UsageException(
-                    $"'{file}' names no cluster. 'actors certificates operator NAME' makes a certificate that does."
+                    $"'{file}' names no cluster. To make a certificate that does: actors certificates operator NAME"
                 );
         }
         catch (CryptographicException exception)

@@ -201,8 +201,8 @@ internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer, b
             ? new(
                 StateChangeOutcome.Refused,
                 null,
-                $"The {id} would be the first of its name.{cause} Do you mean the {meant}? If not, create it with 'actors state set "
-                    + "--if-absent'."
+                $"The {id} would be the first of its name.{cause} Do you mean the {meant}? If not, create it with the option "
+                    + "--if-absent of 'actors state set'."
             )
             : result;
 

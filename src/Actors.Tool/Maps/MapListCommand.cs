@@ -26,7 +26,7 @@ internal static class MapListCommand
                 foreach (var item in list.Items)
                     terminal.Output.WriteLine(MapAnswer.LineOf(item));
                 if (!list.Items.Any())
-                    terminal.Error.WriteLine("empty: There is no such key. 'kv set KEY VALUE' sets one.");
+                    terminal.Error.WriteLine("empty: There is no such key. 'kv set' sets one.");
             });
         });
         return command;

@@ -65,7 +65,7 @@ public sealed class RestoredApplicationTests
         await nodes.LoseDiskAsync("n3", nodes.DataOf("n3"));
         await StartAgainAsync("n3");
         cluster = nodes.Services("n3").GetRequiredService<IClusterOperator>();
-        Assert.Contains($"run 'actors replace n3 --node {nodes.Nodes["n3"]}'", (await ProblemsAsync())[2], StringComparison.Ordinal);
+        Assert.Contains($": actors replace n3 --node {nodes.Nodes["n3"]}", (await ProblemsAsync())[2], StringComparison.Ordinal);
         await ChangeSteps.UntilAcceptedAsync(() => cluster.ReplaceAsync("n3", cancellationToken: Token));
         await Eventually.IsAsync("it votes", async () => (await cluster.GetStatusAsync(Token)).Nodes[2].Votes);
         Assert.InRange(GenerationOf(nodes.Services("n3")), 2, long.MaxValue);
@@ -112,7 +112,7 @@ public sealed class RestoredApplicationTests
         }
 
         static bool IsWaiting(string? problem) =>
-            problem?.Contains("'actors restore FILE --node 127.0.0.1:", StringComparison.Ordinal) == true;
+            problem?.Contains(": actors restore FILE --node 127.0.0.1:", StringComparison.Ordinal) == true;
     }
 
     /// <summary>Runs the sample's job.</summary>

@@ -156,6 +156,8 @@ internal sealed partial class AdvisedCluster : IAsyncDisposable
                 await StartNewClusterAsync();
             else
                 await RunAsync([.. step["command"].Value.Split(' ').Select(Fill)]);
+        if (advice.Contains(": actors recover ", StringComparison.Ordinal))
+            await FollowAsync(Tool.Output);
 
         string Fill(string word) =>
             word is "FILE" or "BACKUP" ? Backup
@@ -194,7 +196,7 @@ internal sealed partial class AdvisedCluster : IAsyncDisposable
     {
         _restores = true;
         await LoseDisksAsync([.. Nodes.Nodes.Keys]);
-        await WaitForAsync("Storage calls fail: n1, n2 and n3 do not vote", "^Run 'actors restore BACKUP'");
+        await WaitForAsync("Storage calls fail: n1, n2 and n3 do not vote", "^Run: actors restore BACKUP$");
     }
 
     /// <summary>What the tool prints, and the remedy of the first problem that is no notice.</summary>

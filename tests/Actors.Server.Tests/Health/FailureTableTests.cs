@@ -18,7 +18,7 @@ public sealed class FailureTableTests
         WithoutQuorum = "Storage calls fail: n2 and n3 do not vote, so there is no quorum.\n",
         NoAdvice = "^$",
         OpenPort = "^Check the firewalls, addresses and certificates",
-        Recover = "stop all nodes.*'actors recover .*'actors restore FILE'";
+        Recover = "stop all nodes.*: actors recover .* --accept-data-loss$";
 
     private static readonly Dictionary<string, Func<Failure>> Table = new()
     {
@@ -68,7 +68,7 @@ public sealed class FailureTableTests
             new(
                 Then(BackUpAsync, cluster => cluster.WipeAsync("n1", "n2", "n3")),
                 "unreachable: No node answers.",
-                "Only if all disks are lost.*'actors restore BACKUP'"
+                "Only if all disks are lost.*: actors restore BACKUP"
             ),
         ["a bad deployment crashes"] = () =>
             new(cluster => cluster.KillAsync(AdvisedCluster.Guest), "Storage works, with redundancy, but no guest runs", NoAdvice)

@@ -13,8 +13,8 @@ public sealed class NodeProblemsTests
     [Theory]
     [InlineData(3, 3, 3, null)]
     [InlineData(4, 3, 3, "add a fifth node")]
-    [InlineData(5, 3, 5, "To tolerate two, run 'actors acceptors 5'")]
-    [InlineData(5, 5, 3, "To tolerate two, run 'actors acceptors 5'")]
+    [InlineData(5, 3, 5, "To tolerate two nodes down, run: actors acceptors 5")]
+    [InlineData(5, 5, 3, "To tolerate two nodes down, run: actors acceptors 5")]
     [InlineData(7, 5, 5, null)]
     public void A_layout_that_tolerates_less_than_it_seems_is_a_notice(int nodes, int acceptors, int ofMembership, string? remedy)
     {

@@ -55,11 +55,11 @@ public sealed class OutageTests
     [InlineData("vss", "the cluster", "^Start n2 and n3, or repair")]
     [InlineData("bss", "the cluster", "^Start n2 and n3, or repair")]
     [InlineData("vse", "the cluster", "^Start n2, or repair")]
-    [InlineData("vee", "the cluster", "^If you still have the last disk of n2 or n3.*'actors recover FILE --from DATA_OF_n1 --accept")]
-    [InlineData("bee", "the cluster", "'actors recover FILE --from DATA_OF_n1 --accept")]
-    [InlineData("ved", "the cluster", "'actors recover FILE --from DATA_OF_n1 --from DATA_OF_n3 --accept")]
-    [InlineData("vseee", "the cluster", "'actors recover FILE --from DATA_OF_n1 --from DATA_OF_n2 --accept")]
-    [InlineData("d", "the cluster", "^Too few stores are intact.*'actors recover")]
+    [InlineData("vee", "the cluster", "^If you still have the last disk of n2 or n3.*: actors recover FILE --from DATA_OF_n1 --accept")]
+    [InlineData("bee", "the cluster", ": actors recover FILE --from DATA_OF_n1 --accept")]
+    [InlineData("ved", "the cluster", ": actors recover FILE --from DATA_OF_n1 --from DATA_OF_n3 --accept")]
+    [InlineData("vseee", "the cluster", ": actors recover FILE --from DATA_OF_n1 --from DATA_OF_n2 --accept")]
+    [InlineData("d", "the cluster", "^Too few stores are intact.*: actors recover")]
     public void The_advice_fits_the_whole_cluster(string nodes, string subject, string remedy)
     {
         var status = StatusOf(nodes);

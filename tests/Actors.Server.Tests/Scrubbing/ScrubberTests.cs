@@ -26,8 +26,8 @@ public sealed class ScrubberTests
         );
 
         await nodes.StartAsync("n3", Build("n3"));
-        await UntilAsync("n2 is out", status => status.Decides && status.Nodes[1].Problem?.Contains("'actors replace n2'") == true);
-        Assert.Contains("'actors replace n2'", await nodes.Services("n2").GetRequiredService<IServing>().FindProblemAsync());
+        await UntilAsync("n2 is out", status => status.Decides && status.Nodes[1].Problem?.Contains(": actors replace n2") == true);
+        Assert.Contains(": actors replace n2", await nodes.Services("n2").GetRequiredService<IServing>().FindProblemAsync());
         Assert.False(await nodes.Services("n1").GetRequiredService<RegisterHost>().Node.VotesAsync("n2"));
 
         var changes = nodes.Services("n1").GetRequiredService<IClusterOperator>();

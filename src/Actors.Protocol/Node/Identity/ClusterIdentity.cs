@@ -101,7 +101,7 @@ internal sealed record ClusterIdentity(string ClusterId, IReadOnlyList<string> N
         : ClusterId != other.ClusterId
             ? $"This node is configured for another cluster than {where}: {difference}. So it does not start. A cluster keeps its id, "
                 + $"and its nodes and its application all need that id. If the id is '{other.ClusterId}', start this node with "
-                + $"--cluster-id {other.ClusterId} (actors-node), or with that Orleans:ClusterId."
+                + "that id as --cluster-id (actors-node), or as Orleans:ClusterId."
         : $"This node is configured for another cluster than {where}: {difference}. Two "
             + "layouts could decide differently, so it does not start. Give it the "
             + "nodes and acceptors that the cluster began with; addresses may "

@@ -9,8 +9,8 @@ internal static class SingleNode
 
     /// <summary>How it gets more nodes. Epochs change one acceptor at a time, which would lead through a cluster of two.</summary>
     public const string Growth =
-        "To go from one node to three, stop this node, run 'actors move DATA-DIRECTORY', and start three nodes with empty data "
-        + "directories and Restore = true.";
+        "To go from one node to three, stop this node, start three nodes with empty data directories and Restore = true, and run: "
+        + "actors move DATA-DIRECTORY";
 
     /// <summary>Why a cluster of fewer than three nodes, or with one acceptor, is refused; null if it is a cluster of one, or neither.
     /// A short list alone never makes a cluster of one: if each node had such a list by mistake, each would decide by itself.</summary>

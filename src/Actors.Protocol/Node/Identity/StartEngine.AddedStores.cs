@@ -67,7 +67,7 @@ internal sealed partial class StartEngine
         var reason =
             $"store '{StoreIds.Registers}' has not inherited its share: the node became an acceptor of more registers in epoch {epoch}, "
             + "and ran without that store. Its votes could change what was decided. Stop the node, delete both its stores, start it, and "
-            + $"run {ReplaceCommand} while all other nodes vote: it inherits what they hold.";
+            + $"while all other nodes vote, let it inherit what they hold: {ReplaceCommand}";
         _gate.Close(reason);
         return new StartStep.Refuses(reason);
     }

@@ -52,7 +52,7 @@ internal sealed partial class StartEngine
     private Func<StartStep>? _onRemembered,
         _onMoved;
 
-    /// <summary>The operator's command that replaces the node, for messages.</summary>
+    /// <summary>The operator's command that replaces the node, for the end of messages.</summary>
     public string ReplaceCommand { get; init; }
 
     /// <param name="node">The name of this node.</param>
@@ -73,7 +73,7 @@ internal sealed partial class StartEngine
     )
     {
         (_name, _identity, _stores, _gate, _configuration) = (node, identity, stores, gate, configuration ?? ClusterConfiguration.First);
-        ReplaceCommand = $"'actors replace {node}'";
+        ReplaceCommand = $"actors replace {node}";
         _node = _configuration.BoundNameOf(node);
         _nodes = _configuration.LayoutOf(StoreIds.Clustering, identity.ToLayout()).Nodes;
         var last = records.LastStart;
@@ -324,8 +324,8 @@ internal sealed partial class StartEngine
     private StartStep Refuse(string reason)
     {
         reason +=
-            " If the store is lost permanently, and a majority of the nodes has its stores, start the node with an empty data directory "
-            + $"and run {ReplaceCommand}: it inherits what the other nodes hold. Otherwise 'actors status' has the next step.";
+            " 'actors status' has the next step. If the store is lost permanently, and a majority of the nodes has its stores, start the "
+            + $"node with an empty data directory, and let it inherit what the other nodes hold: {ReplaceCommand}";
         _gate.Close(reason);
         return new StartStep.Refuses(reason);
     }

@@ -15,7 +15,7 @@ internal sealed class BackupWait(MembershipHost node, ILoggerFactory loggers, [O
         if (node.Voting.RegistersGate.NotVotingReason is not null)
             return;
         var waits = new WaitLog($"Node {node.Name}", loggers.CreateLogger(LogCategories.BackupWait), time);
-        var because = $"waits for a backup: {node.Cluster.CommandOf("restore FILE")}.";
+        var because = $"waits for a backup: {node.Cluster.CommandOf("restore FILE")}";
         while (node.AwaitsBackup)
         {
             node.Voting.Pause = $"The node {because}";

@@ -1,3 +1,4 @@
+using Actors.Operations;
 using Actors.Protocol.Node.Identity;
 using Actors.Server.Clustering;
 using Actors.Server.Transport;
@@ -22,7 +23,9 @@ internal sealed partial class ClusterSearch(MembershipSettings settings, KnownCl
         cluster.Peers.JoinsAt = null;
         cluster.Adopt(found);
         if (NodeRecords.Claim(store.Opened, _node, found) is { } conflict)
-            throw new ClusteringException(store.Others.Any(other => other.HasVoted) ? conflict : $"{conflict} {StoreOwner.NeverVoted}");
+            throw new ClusteringException(
+                store.Others.Any(other => other.HasVoted) ? conflict : ShellText.Append(conflict, StoreOwner.NeverVoted)
+            );
         if (found.HasFewAcceptors && cluster.Configuration.Members is null)
             LogFewAcceptors(_node, found.ClusterId, found.Acceptors, found.Nodes.Count, cluster.CommandOf("acceptors 5"));
         cluster.Reconfiguration.Begin(store.Opened);
@@ -77,7 +80,7 @@ internal sealed partial class ClusterSearch(MembershipSettings settings, KnownCl
     [LoggerMessage(
         Level = LogLevel.Warning,
         Message = "Node {Node}: cluster '{Cluster}' was set up with {Acceptors} acceptors of each membership version, so one of "
-            + "its {Nodes} nodes may fail. {Command} lets two fail."
+            + "its {Nodes} nodes may fail. To let two fail: {Command}"
     )]
     private partial void LogFewAcceptors(string node, string cluster, int acceptors, int nodes, string command);
 }

@@ -1,3 +1,4 @@
+using Actors.Operations;
 using Actors.Protocol.Node.Identity;
 using Actors.Server.Clustering;
 using Actors.Server.Membership;
@@ -15,7 +16,7 @@ internal sealed class StartupQuorum(MembershipSettings settings, KnownCluster cl
 
     /// <summary>Only a node of the cluster can add this one.</summary>
     private readonly string _addCommand = cluster.CommandOf(
-        $"add {settings.Node}={cluster.AddressOf(settings.Node)}",
+        $"add {settings.Node}={ShellText.Quote($"{cluster.AddressOf(settings.Node)}")}",
         cluster.Peers.Others.FirstOrDefault()
     );
 
@@ -42,12 +43,13 @@ internal sealed class StartupQuorum(MembershipSettings settings, KnownCluster cl
             find,
             answers =>
                 joins
-                    ? $"waits until the cluster adds it: {_addCommand}. "
+                    ? "waits until the cluster adds it. "
                         + (
                             answers.Count == 0
                                 ? "No other node answers."
                                 : $"{string.Join(", ", answers.Select(answer => answer.Node))} answer."
                         )
+                        + $" To add the node: {_addCommand}"
                     : Missing(answers),
             cancellationToken
         );

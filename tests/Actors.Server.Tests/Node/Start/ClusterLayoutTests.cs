@@ -37,7 +37,7 @@ public sealed class ClusterLayoutTests
             await nodes.StopAsync("n3");
         nodes.ClusterId = "default";
         var refusal = await RefusalAsync(nodes.Create("n3"));
-        Assert.Contains("--cluster-id test", refusal);
+        Assert.Contains("If the id is 'test', start this node with that id as --cluster-id", refusal);
         Assert.DoesNotContain("delete the stores", refusal);
         nodes.ClusterId = "test";
         await nodes.StartAsync("n3");

@@ -48,10 +48,10 @@ public sealed class ClusterCertificatesTests : IDisposable
     }
 
     [Theory]
-    [InlineData(ClusterRole.Client, ClusterRole.OrleansClient, "'actors certificates orleans-client NAME' makes such a certificate")]
+    [InlineData(ClusterRole.Client, ClusterRole.OrleansClient, "such a certificate: actors certificates orleans-client NAME")]
     [InlineData(ClusterRole.Client, ClusterRole.Node, "is required, and this certificate belongs to client 'x'")]
-    [InlineData(ClusterRole.OrleansClient, ClusterRole.Operator, "'actors certificates operator NAME' makes such a certificate")]
-    [InlineData(ClusterRole.Operator, ClusterRole.OrleansClient, "'actors certificates orleans-client NAME' makes such a certificate")]
+    [InlineData(ClusterRole.OrleansClient, ClusterRole.Operator, "such a certificate: actors certificates operator NAME")]
+    [InlineData(ClusterRole.Operator, ClusterRole.OrleansClient, "such a certificate: actors certificates orleans-client NAME")]
     [InlineData(ClusterRole.Operator, ClusterRole.Node, "is required, and this certificate belongs to operator 'x'")]
     [InlineData(ClusterRole.Operator, ClusterRole.Operator, null)]
     [InlineData(ClusterRole.Operator, ClusterRole.Client, null)]
