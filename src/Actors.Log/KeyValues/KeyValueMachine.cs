@@ -37,12 +37,11 @@ internal sealed record KeyValueMachine(
     {
         return new(Registers, Name, KeyValueState.Empty, (state, command) => Apply(state, command, 1), Options, Time, Loggers)
         {
-            OwnRules = [(Format: 3, (state, command) => Apply(state, command, Rules))],
+            OwnRules = [(state, command) => Apply(state, command, Rules)],
             Upgraded = (state, _) => Observed(state, state.Upgraded()),
             Restored = (state, least) => Observed(state, state.Restored(least)),
             Loaded = state => Array.ForEach(observers, observer => observer.OnLoaded(state)),
             Role = role,
-            IsPatient = true,
             Limit =
                 role == MachineRole.Member && Quota is not null
                     ? new(Quota, static state => (state.Bytes, state.Items.Count), "keys", Remedy)

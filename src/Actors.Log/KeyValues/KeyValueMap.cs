@@ -20,9 +20,6 @@ namespace Actors.Log.KeyValues;
 /// <para>An item can expire. Some nodes, and each process that uses the map, measure the time with their own clocks, from when they have
 /// learned of the item. The item is there until its end is decided: usually about a second after its time, later if all of them start anew,
 /// and never early. Setting the item again begins its time anew.</para>
-/// <para>Expiry, transactions and watches that begin at a version need the second version of the map's rules. The first of these calls
-/// brings it, which takes some seconds, once for each map. While a process of an earlier release uses the map, they throw
-/// <see cref="VersionPendingException"/>.</para>
 /// A change that is repeated after an unknown outcome may be made twice, unless each attempt has the same id: see
 /// <see cref="NewIdAsync"/>.
 /// </remarks>
@@ -141,7 +138,7 @@ public sealed class KeyValueMap : IAsyncDisposable
     /// <param name="cancellationToken">Ends the watch.</param>
     /// <exception cref="KeyValueHistoryException">The changes after the version are not kept any more, or the caller was so slow that it
     /// fell behind.</exception>
-    /// <exception cref="VersionPendingException">A process of an earlier release uses the map, so a watch cannot begin at a version
+    /// <exception cref="VersionPendingException">A process with other rules uses the log, so a watch cannot begin at a version
     /// yet.</exception>
     public async IAsyncEnumerable<KeyValueChange> WatchAsync(
         string prefix = "",
@@ -203,7 +200,7 @@ public sealed class KeyValueMap : IAsyncDisposable
     /// <param name="contentType">The media type of the value; empty if unknown.</param>
     /// <param name="id">Names the change, so that repeated calls make it once. A new id if null.</param>
     /// <param name="cancellationToken">Ends the call. The change may be made all the same.</param>
-    /// <exception cref="VersionPendingException">A process of an earlier release uses the map. Nothing was changed.</exception>
+    /// <exception cref="VersionPendingException">A process with other rules uses the log of the map. Nothing was changed.</exception>
     /// <inheritdoc cref="SetAsync(string, byte[], string, EntryId?, CancellationToken)" path="/exception"/>
     public Task<KeyValueResult> SetAsync(
         string key,
@@ -301,7 +298,7 @@ public sealed class KeyValueMap : IAsyncDisposable
     /// <param name="id">Names the transaction, so that repeated calls make it once. A new id if null.</param>
     /// <param name="cancellationToken">Ends the call. The changes may be made all the same.</param>
     /// <exception cref="ArgumentException">The transaction is not valid or too large.</exception>
-    /// <exception cref="VersionPendingException">A process of an earlier release uses the map. Nothing was changed.</exception>
+    /// <exception cref="VersionPendingException">A process with other rules uses the log of the map. Nothing was changed.</exception>
     /// <inheritdoc cref="SetAsync(string, byte[], string, EntryId?, CancellationToken)" path="/exception"/>
     public async Task<KeyValueTransactionResult> TransactAsync(
         Action<KeyValueTransaction> build,
@@ -366,7 +363,7 @@ public sealed class KeyValueMap : IAsyncDisposable
     }
 
     /// <summary>Waits until the map follows the rules that the call needs. The first version would misread its command.</summary>
-    internal Task RequireRulesAsync(CancellationToken cancellationToken) =>
+    private Task RequireRulesAsync(CancellationToken cancellationToken) =>
         _machine.RequireRulesAsync(KeyValueMachine.Rules, cancellationToken);
 
     private static byte[] Checked(byte[] value)

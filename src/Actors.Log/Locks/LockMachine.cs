@@ -1,5 +1,4 @@
 using Actors.Log.Machines;
-using Actors.Protocol.Node.Identity;
 using Microsoft.Extensions.Logging;
 
 namespace Actors.Log.Locks;
@@ -20,9 +19,7 @@ internal sealed class LockMachine : IAsyncDisposable
         // The log keeps the system's clock. Otherwise a test that sets the time of leases would stop the log.
         _machine = new(registers, name, LockState.Empty, Apply, options.Machine, loggers: loggers)
         {
-            OwnRules = [(Format: FormatRange.V10, ApplyWithGroups)],
-            // Only a process that holds several locks asks for groups. One that looks at locks writes nothing.
-            IsPatient = true,
+            OwnRules = [ApplyWithGroups],
             HasLeases = true,
             Role = _seen is null ? MachineRole.Member : MachineRole.Onlooker,
             Renews = static command => command.Action is LockAction.Renew or LockAction.RenewGroup ? command.Lease : null,

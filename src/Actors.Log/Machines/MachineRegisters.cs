@@ -87,15 +87,9 @@ internal sealed class MachineRegisters(IRegisters registers, string name, StateM
 
 /// <summary>The surroundings of a state machine.</summary>
 /// <param name="Options">Valid options.</param>
-/// <param name="Formats">For each version of the rules after the first, the format of the cluster that it waits for.</param>
+/// <param name="Version">The latest version of the rules that this process knows.</param>
 /// <param name="IsOwn">Whether it is a machine of this library.</param>
-internal sealed record MachineHost(
-    MachineRegisters Registers,
-    StateMachineOptions Options,
-    IReadOnlyList<int> Formats,
-    bool IsOwn,
-    TimeProvider Time
-)
+internal sealed record MachineHost(MachineRegisters Registers, StateMachineOptions Options, int Version, bool IsOwn, TimeProvider Time)
 {
     public string Name => Registers.Log.Name;
 
@@ -103,15 +97,4 @@ internal sealed record MachineHost(
 
     /// <summary>Where the machine tells of its health; null if that is not the business of this process.</summary>
     public RunningMachines? Machines => Options.IsOnlyShown ? null : Registers.Log.Machines;
-
-    /// <summary>The most bytes of JSON in a snapshot that this process writes now.</summary>
-    public long SnapshotBytesMax =>
-        Registers.Log.Format >= Options.LargeSnapshotsFormat ? Options.SnapshotBytesMax : StateMachineOptions.SnapshotBytesMaxDefault;
-
-    /// <summary>The latest version of the rules that this process knows.</summary>
-    public int Version => 1 + Formats.Count;
-
-    /// <summary>The latest one that it may bring now. A process that is down cannot object to a version, but a format waits for each node,
-    /// and keeps out all that do not read it.</summary>
-    public int VersionAllowed => 1 + Formats.TakeWhile(format => format <= Registers.Log.Format).Count();
 }

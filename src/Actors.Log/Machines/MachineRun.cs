@@ -24,7 +24,6 @@ internal enum MachineRole
 /// <param name="Upgrade">See <see cref="ReplicatedStateMachine{TState, TCommand, TResult}.Upgraded"/>.</param>
 /// <param name="Loaded">See <see cref="ReplicatedStateMachine{TState, TCommand, TResult}.Loaded"/>.</param>
 /// <param name="Role">What it takes part in.</param>
-/// <param name="IsPatient">See <see cref="ReplicatedStateMachine{TState, TCommand, TResult}.IsPatient"/>.</param>
 /// <param name="Limit">See <see cref="ReplicatedStateMachine{TState, TCommand, TResult}.Limit"/>.</param>
 internal sealed record MachineRules<TState, TResult>(
     TState Initial,
@@ -32,7 +31,6 @@ internal sealed record MachineRules<TState, TResult>(
     Func<TState, int, TState> Upgrade,
     Action<TState> Loaded,
     MachineRole Role,
-    bool IsPatient,
     MachineLimit<TState>? Limit
 )
 {
@@ -61,6 +59,10 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
         _objecting = Task.CompletedTask,
         _vetoing = Task.CompletedTask,
         _bringing = Task.CompletedTask;
+
+    /// <summary>Whether a command has failed while the latest rules were due. No machine of this library writes such a command, so the
+    /// log may be an application's that was opened by mistake, and whose processes must have time to object.</summary>
+    private volatile bool _mayBeForeign;
 
     private MachineRun(
         MachineHost host,
@@ -97,6 +99,9 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
                 return new StateAt<TState>(_machine.State, _machine.Next) { Version = _machine.Version.Present };
         }
     }
+
+    /// <summary>Whether it is a machine of this library that does not follow its latest rules yet.</summary>
+    private bool AreRulesDue => _host.IsOwn && _rules.Role == MachineRole.Member && Version.Present < _host.Version;
 
     private MachineVersion Version
     {
@@ -146,7 +151,8 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
                 run._objecting = run._change.ObjectAsync();
                 if (!host.Options.Trim)
                     await host.Registers.Veto.RenewAsync(run.Now.Slot, cancellationToken).ConfigureAwait(false);
-                if (!rules.IsPatient)
+                // A machine of this library writes nothing while it is only read, so a new cluster still takes a backup.
+                if (!host.IsOwn)
                     run.BringVersion();
                 return run;
             }
@@ -164,6 +170,10 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
             }
         }
     }
+
+    /// <summary>Lets a machine of this library follow its latest rules at once: every process of the cluster knows them.</summary>
+    public Task TakeOwnRulesAsync(CancellationToken cancellationToken) =>
+        AreRulesDue && !_mayBeForeign ? _change.TakeAsync(() => !_mayBeForeign).WaitAsync(cancellationToken) : Task.CompletedTask;
 
     /// <summary>Begins to ask whether the machine can follow the latest version that this process knows.</summary>
     public void BringVersion()
@@ -247,6 +257,8 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
         lock (_lock)
         {
             _machine.Apply(slot);
+            if (AreRulesDue && slot.Fresh.Any(entry => _machine.Find(entry.Id.Value)?.Error is not null))
+                _mayBeForeign = true;
             _schedule.OnApplied(slot);
             if (_schedule.IsPlace && _rules.Role == MachineRole.Member)
                 OnPlace(_machine.Next);
@@ -323,7 +335,7 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
             var bytes = Blocks.New();
             long size;
             await using (var compressed = new BrotliStream(bytes.Writer.AsStream(leaveOpen: true), CompressionLevel.Fastest))
-            await using (var json = new BoundedStream(compressed, _host.SnapshotBytesMax))
+            await using (var json = new BoundedStream(compressed, _host.Options.SnapshotBytesMax))
             {
                 await JsonSerializer.SerializeAsync(json, body, ofBody, cancellationToken).ConfigureAwait(false);
                 size = json.Position;

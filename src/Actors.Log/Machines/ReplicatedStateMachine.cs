@@ -67,14 +67,8 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
         _queries = new(_registers.Log.Gate, options.Log.CallTime, $"State machine '{name}'");
         _running = new(token =>
             MachineRun<TState, TResult>.StartAsync(
-                new MachineHost(
-                    _registers,
-                    _options,
-                    [.. OwnRules?.Select(rules => rules.Format) ?? LaterRules.Select(_ => 0)],
-                    IsOwn,
-                    _time
-                ),
-                new MachineRules<TState, TResult>(initial, Apply, Upgraded, Loaded, Role, IsPatient, Limit),
+                new MachineHost(_registers, _options, 1 + (OwnRules ?? LaterRules).Count, IsOwn, _time),
+                new MachineRules<TState, TResult>(initial, Apply, Upgraded, Loaded, Role, Limit),
                 token
             )
         );
@@ -82,7 +76,7 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
         (TState, TResult) Apply(TState state, ReadOnlyMemory<byte> command, int version) =>
             RestoreMark.Find(command.Span) is { } least
                 ? (Restored(state, least), default!)
-                : (version == 1 ? apply : OwnRules?[version - 2].Apply ?? LaterRules[version - 2])(
+                : (version == 1 ? apply : (OwnRules ?? LaterRules)[version - 2])(
                     state,
                     IsOwn ? JsonSerializer.Deserialize<TCommand>(command.Span, _options.Json)! : _json.Read(command.Span)
                 );
@@ -102,10 +96,10 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
     /// </summary>
     public IReadOnlyList<Func<TState, TCommand, (TState State, TResult Result)>> LaterRules { get; init; } = [];
 
-    /// <summary>What each machine of this library has instead of <see cref="LaterRules"/>, even if it has none yet. A version begins once
-    /// the cluster has its format, so give a new one a format that no release reads. A silo that cannot follow such a machine is not
-    /// ready.</summary>
-    internal IReadOnlyList<(int Format, Func<TState, TCommand, (TState State, TResult Result)> Apply)>? OwnRules { get; init; }
+    /// <summary>What each machine of this library has instead of <see cref="LaterRules"/>, even if it has none yet. The latest version
+    /// begins before the first command of this process, with no time for objections. So a version that the previous release lacks needs a
+    /// gate on a new format. A silo that cannot follow such a machine is not ready.</summary>
+    internal IReadOnlyList<Func<TState, TCommand, (TState State, TResult Result)>>? OwnRules { get; init; }
 
     /// <summary>What becomes of the state where the log was restored from a backup. What followed it is lost, and callers may know of it:
     /// numbers that the machine gives out from then on must be greater than the one given here. By default, nothing changes.</summary>
@@ -120,9 +114,6 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
 
     /// <summary>What the machine takes part in. Default: everything.</summary>
     internal MachineRole Role { get; init; }
-
-    /// <summary>Whether later rules wait for <see cref="BringRulesAsync"/> or <see cref="RequireRulesAsync"/>. Default: false.</summary>
-    internal bool IsPatient { get; init; }
 
     /// <summary>Whether leases depend on the machine, so that its calls skip admission. Default: false.</summary>
     internal bool HasLeases { get; init; }
@@ -245,23 +236,39 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
     public async Task<StateAt<TState>> QueryStaleAsync(CancellationToken cancellationToken = default) =>
         (await RunAsync(cancellationToken).ConfigureAwait(false)).Now;
 
-    /// <summary>Begins to bring the latest rules, unless the machine follows them, and goes on until it does.</summary>
-    internal async Task BringRulesAsync(CancellationToken cancellationToken) =>
-        (await RunAsync(cancellationToken).ConfigureAwait(false)).BringVersion();
+    /// <summary>Takes the latest rules. If other processes need time to object, returns at once, and goes on asking.</summary>
+    internal Task BringRulesAsync(CancellationToken cancellationToken) =>
+        ChangeRulesAsync(
+            run =>
+            {
+                run.BringVersion();
+                return Task.FromResult(true);
+            },
+            cancellationToken
+        );
 
     /// <summary>Waits until the machine follows the rules that a call needs, and asks for them once if it does not.</summary>
-    /// <exception cref="VersionPendingException">A process of an earlier release is in the way. Nothing asks again.</exception>
-    internal async Task RequireRulesAsync(int version, CancellationToken cancellationToken)
+    /// <exception cref="VersionPendingException">Another process objects. Nothing asks again.</exception>
+    internal Task RequireRulesAsync(int version, CancellationToken cancellationToken) =>
+        ChangeRulesAsync(
+            async run =>
+                await run.TryBringAsync(version, cancellationToken).ConfigureAwait(false)
+                || (run.IsOfUse ? throw run.Misfit ?? new VersionPendingException(_name, version) : false),
+            cancellationToken
+        );
+
+    /// <param name="then">What follows the attempt to take the rules at once. Returns false to repeat both.</param>
+    /// <param name="cancellationToken">Ends the wait.</param>
+    private async Task ChangeRulesAsync(Func<MachineRun<TState, TResult>, Task<bool>> then, CancellationToken cancellationToken)
     {
         while (true)
         {
             var run = await RunAsync(cancellationToken).ConfigureAwait(false);
             try
             {
-                if (await run.TryBringAsync(version, cancellationToken).ConfigureAwait(false))
+                await run.TakeOwnRulesAsync(cancellationToken).ConfigureAwait(false);
+                if (await then(run).ConfigureAwait(false))
                     return;
-                if (run.IsOfUse)
-                    throw run.Misfit ?? new VersionPendingException(_name, version);
             }
             catch (Exception) when (!cancellationToken.IsCancellationRequested && (!run.IsOfUse || _running.IsDisposed))
             {
@@ -298,6 +305,7 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
             {
                 if (isRepeated)
                     run = await RunAsync(cancellationToken).ConfigureAwait(false);
+                await run.TakeOwnRulesAsync(cancellationToken).ConfigureAwait(false);
                 var turn = renews is { } lease
                     ? run.Driver.RenewAsync(id, payload, lease, cancellationToken)
                     : run.Driver.AppendAsync(id, payload, cancellationToken);

@@ -27,9 +27,6 @@ public sealed record StateMachineOptions
 
     internal const long SnapshotBytesMaxDefault = 256L << 20;
 
-    /// <summary>The format from which on snapshots may be larger than by default. Earlier releases would treat them as damaged.</summary>
-    internal int LargeSnapshotsFormat { get; init; }
-
     /// <summary>Options for writing and following the log.</summary>
     public LogOptions Log { get; init; } = new();
 

@@ -16,9 +16,26 @@ internal sealed class VersionChange(LogDriver driver, Func<MachineVersion> prese
 
     private readonly Lock _lock = new();
     private Task<bool> _question = Task.FromResult(true);
+    private Task _taking = Task.CompletedTask;
     private long? _refusedAt;
 
-    /// <summary>How long the other processes have to object.</summary>
+    /// <summary>Takes the latest version without waiting for objections. Ends early, with the version as it is, once
+    /// <paramref name="isSafe"/> no longer holds. Concurrent calls share the steps.</summary>
+    /// <param name="isSafe">Whether every process that uses the log knows that version.</param>
+    public Task TakeAsync(Func<bool> isSafe)
+    {
+        lock (_lock)
+            return _taking.IsCompleted ? _taking = Task.Run(StepAsync, stopping) : _taking;
+
+        async Task StepAsync()
+        {
+            await Detached.FromCaller();
+            while (present() is var now && now.Present < host.Version && now.Asked <= host.Version && isSafe())
+                await TellAsync(now.Asked == 0 ? new(VersionStepKind.Ask, host.Version) : new(VersionStepKind.Take, now.Asked, now.Slot))
+                    .ConfigureAwait(false);
+        }
+    }
+
     /// <summary>Brings the version that this process knows, however long it takes. Ends when the machine follows it.</summary>
     public async Task BringAsync()
     {
@@ -26,9 +43,7 @@ internal sealed class VersionChange(LogDriver driver, Func<MachineVersion> prese
         while (present().Present < host.Version)
             try
             {
-                if (present().Present >= host.VersionAllowed)
-                    await Task.Delay(host.Options.ObjectionTime, host.Time, stopping).ConfigureAwait(false);
-                else if (!await AskOnceAsync().ConfigureAwait(false))
+                if (!await AskOnceAsync().ConfigureAwait(false))
                     await RestAsync().ConfigureAwait(false);
             }
             catch (Exception exception) when (IsPassing(exception))
@@ -43,7 +58,7 @@ internal sealed class VersionChange(LogDriver driver, Func<MachineVersion> prese
     public async Task<bool> TryBringAsync(int version, CancellationToken cancellationToken)
     {
         while (present().Present < version)
-            if (host.VersionAllowed < version || !await AskOnceAsync().WaitAsync(cancellationToken).ConfigureAwait(false))
+            if ( !await AskOnceAsync().WaitAsync(cancellationToken).ConfigureAwait(false))
                 return present().Present >= version;
         return true;
     }
@@ -79,14 +94,14 @@ internal sealed class VersionChange(LogDriver driver, Func<MachineVersion> prese
     private async Task<bool> AskAsync()
     {
         var before = present();
-        if (before.Asked == 0 && before.Present < host.VersionAllowed)
-            await TellAsync(new VersionStep(VersionStepKind.Ask, host.VersionAllowed)).ConfigureAwait(false);
+        if (before.Asked == 0 && before.Present < host.Version)
+            await TellAsync(new VersionStep(VersionStepKind.Ask, host.Version)).ConfigureAwait(false);
         var asked = present();
-        if (asked.Present < host.VersionAllowed)
+        if (asked.Present < host.Version)
             await Task.Delay(host.Options.ObjectionTime, host.Time, stopping).ConfigureAwait(false);
         if (asked.Asked > 0 && asked.Asked <= host.Version && asked == present())
             await TellAsync(new VersionStep(VersionStepKind.Take, asked.Asked, asked.Slot)).ConfigureAwait(false);
-        var isTaken = present().Present > before.Present || before.Present >= host.VersionAllowed;
+        var isTaken = present().Present > before.Present || before.Present >= host.Version;
         lock (_lock)
             _refusedAt = isTaken ? null : host.Time.GetTimestamp();
         return isTaken;

@@ -3,7 +3,6 @@ using Actors.Log;
 using Actors.Log.Machines;
 using Actors.Protocol.Activations;
 using Actors.Protocol.Log;
-using Actors.Protocol.Node.Identity;
 using Actors.Runtime;
 using Actors.Server.Node;
 using Microsoft.Extensions.Logging;
@@ -44,11 +43,9 @@ internal sealed class DirectoryMachine : IAsyncDisposable
         {
             OwnRules =
             [
-                (Format: 3, static (state, commands) => state.Apply(commands, rules: 2)),
-                (Format: FormatRange.V10, (state, commands) => state.Apply(commands, rules: 2, _limit.Allows)),
+                static (state, commands) => state.Apply(commands, rules: 2),
+                (state, commands) => state.Apply(commands, rules: 2, _limit.Allows),
             ],
-            // A silo reads it at its start. That decides nothing, so the cluster still takes a backup.
-            IsPatient = true,
             // No activation of a cluster is older than the cluster.
             Restored = static (_, _) => DirectoryState.Empty,
             Limit = _limit,

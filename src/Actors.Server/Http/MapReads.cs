@@ -79,12 +79,8 @@ internal static class MapReads
             // The caller asks again behind its last event, and that answer can say what is wrong.
         }
 
-        async Task<IAsyncEnumerable<KeyValueChange>> BeginAsync(CancellationToken over)
-        {
-            if (after is null && IsEventSource(context.Request))
-                await AwaitRulesAsync(map, over);
-            return watch = await map.BeginWatchAsync(prefix, after, over);
-        }
+        async Task<IAsyncEnumerable<KeyValueChange>> BeginAsync(CancellationToken over) =>
+            watch = await map.BeginWatchAsync(prefix, after, over);
 
         // A caller that has got half of a transaction gets that half again.
         byte[] Together(KeyValueChange change)
@@ -95,20 +91,6 @@ internal static class MapReads
             var all = transaction.ToArray();
             transaction = [];
             return all;
-        }
-    }
-
-    /// <summary>No watch can go on at an id from before the second version of the map's rules, and a browser would end at the
-    /// refusal.</summary>
-    private static async Task AwaitRulesAsync(KeyValueMap map, CancellationToken cancellationToken)
-    {
-        try
-        {
-            await map.RequireRulesAsync(cancellationToken);
-        }
-        catch (VersionPendingException)
-        {
-            // The watch works for as long as its connection does.
         }
     }
 

@@ -1,5 +1,4 @@
 using Actors.Log.Machines;
-using Actors.Protocol.Node.Identity;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.Server.Node;
@@ -12,8 +11,7 @@ internal sealed record TableQuota(MachineQuota Quota)
 
     /// <summary>The options of these machines. Beside the state, a snapshot has the results of the latest commands: up to 190 MiB
     /// while reminders are set as fast as the log takes them.</summary>
-    public static StateMachineOptions Options { get; } =
-        new() { SnapshotBytesMax = 2 * StateMachineOptions.SnapshotBytesMaxDefault, LargeSnapshotsFormat = FormatRange.V10 };
+    public static StateMachineOptions Options { get; } = new() { SnapshotBytesMax = 2 * StateMachineOptions.SnapshotBytesMaxDefault };
 
     public static MachineQuota Of(IServiceProvider services) => (services.GetService<TableQuota>() ?? Default).Quota;
 }

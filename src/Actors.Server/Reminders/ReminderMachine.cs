@@ -32,8 +32,8 @@ internal sealed class ReminderMachine : IAsyncDisposable
         {
             OwnRules =
             [
-                (Format: 3, Rules((state, command) => state.ApplyWithTicks(command))),
-                (Format: FormatRange.V10, Rules((state, command) => state.ApplyWithin(_limit, command))),
+                Rules((state, command) => state.ApplyWithTicks(command)),
+                Rules((state, command) => state.ApplyWithin(_limit, command)),
             ],
             Role = isOnlyShown ? MachineRole.Onlooker : MachineRole.Member,
             Limit = _limit,

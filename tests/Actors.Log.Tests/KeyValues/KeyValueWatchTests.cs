@@ -14,7 +14,6 @@ public sealed class KeyValueWatchTests
     {
         await using KeyValueMap map = Map(),
             other = Map();
-        await WithSecondRulesAsync(map);
         await map.SetAsync("a/1", [1], cancellationToken: Token);
         await map.SetAsync("a/2", [2], cancellationToken: Token);
         await map.SetAsync("b", [3], cancellationToken: Token);
@@ -54,8 +53,7 @@ public sealed class KeyValueWatchTests
         var all = new List<KeyValueChange>();
         await using (var map = Map())
         {
-            await WithSecondRulesAsync(map);
-            var watch = map.WatchAsync(cancellationToken: Token).UntilAsync(change => change.Key == "end");
+                var watch = map.WatchAsync(cancellationToken: Token).UntilAsync(change => change.Key == "end");
             await map.ListPageAsync(cancellationToken: Token);
             for (var i = 0; i < 60; i++)
                 if (i % 5 == 4)
@@ -99,7 +97,6 @@ public sealed class KeyValueWatchTests
     public async Task A_version_that_the_map_never_had_is_refused()
     {
         await using var map = Map();
-        await WithSecondRulesAsync(map);
         Assert.Contains("version 7", (await Assert.ThrowsAsync<KeyValueHistoryException>(() => ResumeAsync(map, 7))).Message, default);
         await Assert.ThrowsAsync<ArgumentOutOfRangeException>(() => ResumeAsync(map, -1));
     }
@@ -114,35 +111,33 @@ public sealed class KeyValueWatchTests
             await earlier.ExecuteAsync(new KeyValueCommand("a", null), Token);
         }
         await using var map = Map();
-        await WithSecondRulesAsync(map);
         await Assert.ThrowsAsync<KeyValueHistoryException>(() => ResumeAsync(map, 1));
         var page = await map.ListPageAsync(cancellationToken: Token);
         await map.SetAsync("end", [1], cancellationToken: Token);
         Assert.Equal(["Set end=1 v3"], await ResumeAsync(map, page.Version));
     }
 
-    [Fact(Timeout = Hang.AfterMs)]
-    public async Task While_an_earlier_process_uses_the_map_a_watch_shows_changes_and_cannot_resume()
+    [Theory(Timeout = Hang.AfterMs)]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_first_watch_of_a_map_resumes_in_another_process(bool hasFirstRules)
     {
-        await using var earlier = Maps.Earlier(_registers);
-        await earlier.ExecuteAsync(new KeyValueCommand("a", [1]), Token);
-        // Long enough for the earlier process to object.
-        await using var map = new KeyValueMap(_registers, options: Maps.Options with { ObjectionTime = TimeSpan.FromSeconds(10) });
-        var first = new TaskCompletionSource();
-        var watch = map.WatchAsync(cancellationToken: Token)
-            .UntilAsync(change =>
-            {
-                first.TrySetResult();
-                return change.Key == "end";
-            });
-        await first.Task;
-        await Assert.ThrowsAsync<VersionPendingException>(() => ResumeAsync(map, 1));
-        await Assert.ThrowsAsync<VersionPendingException>(() => map.SetAsync("b", [1], TimeSpan.FromMinutes(1), cancellationToken: Token));
-        await Assert.ThrowsAsync<VersionPendingException>(() => map.TransactAsync(t => t.Set("b", [1]), cancellationToken: Token));
-        await earlier.ExecuteAsync(new KeyValueCommand("a", null), Token);
-        await earlier.ExecuteAsync(new KeyValueCommand("end", [1]), Token);
-        Assert.Equal(["Present a=1 v1", "Removed a= v1", "Set end=1 v2"], (await watch).Select(change => change.Text()));
-        Assert.Equal((await earlier.QueryAsync(Token)).State.Items.Keys, ["end"]);
+        if (hasFirstRules)
+            await using (var earlier = Maps.Earlier(_registers))
+                await earlier.ExecuteAsync(new KeyValueCommand("old", [1]), Token);
+        await using var other = new KeyValueMap(_registers.Connect());
+        KeyValueChange last;
+        await using (var map = new KeyValueMap(_registers))
+        {
+            var watch = await map.BeginWatchAsync("live/", after: null, Token);
+            for (var key = 0; key < 150; key++)
+                await other.SetAsync($"live/{key}", [1], cancellationToken: Token);
+            last = (await watch.UntilAsync(change => change.Key == "live/49"))[^1];
+        }
+
+        var rest = await other.WatchAsync("live/", last.Version, Token).UntilAsync(change => change.Key == "live/149");
+
+        Assert.Equal(Enumerable.Range(50, 100).Select(key => $"live/{key}"), rest.Select(change => change.Key));
     }
 
     [Fact]
@@ -244,9 +239,6 @@ public sealed class KeyValueWatchTests
     }
 
     private KeyValueMap Map() => new(_registers, options: Maps.Options);
-
-    /// <summary>Makes sure that versions are those of the second rules from the first change on.</summary>
-    private static Task WithSecondRulesAsync(KeyValueMap map) => map.TransactAsync(_ => { }, cancellationToken: Token);
 
     private static async Task<IEnumerable<string>> ResumeAsync(KeyValueMap map, long after) =>
         (await map.WatchAsync("", after, Token).UntilAsync(change => change.Key == "end")).Select(change => change.Text());

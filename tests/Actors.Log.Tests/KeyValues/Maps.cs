@@ -6,10 +6,10 @@ namespace Actors.Log.Tests;
 /// <summary>Maps for tests.</summary>
 internal static class Maps
 {
-    /// <summary>Snapshots come often, and the second version of the rules comes at once.</summary>
-    public static StateMachineOptions Options { get; } = new() { SnapshotDistance = 16, ObjectionTime = TimeSpan.FromMilliseconds(20) };
+    /// <summary>Snapshots come often.</summary>
+    public static StateMachineOptions Options { get; } = new() { SnapshotDistance = 16 };
 
-    /// <summary>A map of the release before the second version of the rules.</summary>
+    /// <summary>Writes by the first version of the rules, as 0.9 does into a new log.</summary>
     public static ReplicatedStateMachine<KeyValueState, KeyValueCommand, KeyValueResult> Earlier(IRegisters registers) =>
         new(registers, "kv", KeyValueState.Empty, static (state, command) => state.Apply(command), Options);
 

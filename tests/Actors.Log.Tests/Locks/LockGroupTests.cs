@@ -1,19 +1,19 @@
 using System.Text.Json;
 using Actors.Log.Locks;
+using Actors.Log.Machines;
 using Actors.Protocol.Log;
-using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 
 namespace Actors.Log.Tests;
 
-/// <summary>A process renews its locks together, once the cluster has the format for it.</summary>
+/// <summary>A process renews its locks together.</summary>
 public sealed class LockGroupTests : IAsyncDisposable
 {
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(30),
         Round = Lease / 3;
     private static readonly LockOptions Options = new() { Machine = new() { ObjectionTime = TimeSpan.FromMilliseconds(20) } };
 
-    private readonly SiloRegisters _silo = new() { Format = FormatRange.V10 };
+    private readonly SiloRegisters _silo = new();
     private readonly SteppedTime _time = new();
     private readonly LockService _locks,
         _other;
@@ -32,7 +32,6 @@ public sealed class LockGroupTests : IAsyncDisposable
     [Fact(Timeout = Hang.AfterMs)]
     public async Task One_small_command_renews_all_locks_and_no_other_process_gets_one()
     {
-        await BringGroupsAsync();
         var held = await HoldAsync(Enumerable.Range(0, 200).Select(i => $"{new string('é', 250)}{i}"));
         var waiter = _other.AcquireAsync(held[7].Name, cancellationToken: Token);
         await RenewAsync(held);
@@ -52,15 +51,17 @@ public sealed class LockGroupTests : IAsyncDisposable
         Assert.True((await waiter).Token > held[7].Token);
     }
 
+    /// <summary>A command that fails could be of another machine, so the rules wait for objections.</summary>
     [Fact(Timeout = Hang.AfterMs)]
-    public async Task Locks_are_renewed_alone_until_the_format_begins_and_are_kept_through_the_change()
+    public async Task Locks_are_renewed_alone_until_the_rules_change_and_are_kept_through_the_change()
     {
-        _silo.Format = FormatRange.V3;
-        var held = await HoldAsync("a", "b");
-        await RenewAsync(held);
-        Assert.Equal([LockAction.Renew, LockAction.Renew], Renewals().Select(each => each.Action));
+        await using (var foreign = new ReplicatedStateMachine<int, int, int>(_silo, "locks", 0, (sum, add) => (sum + add, sum)))
+            await foreign.ExecuteAsync(1, Token);
+        var first = await HoldAsync("a");
+        await RenewAsync(first);
+        Assert.Equal([LockAction.Renew], Renewals().Select(each => each.Action));
 
-        _silo.Format = FormatRange.V10;
+        HeldLock[] held = [.. first, .. await HoldAsync("b")];
 
         await Eventually.IsAsync(() => Steps().Contains(VersionStepKind.Take));
         while (Renewals()[^1].Action != LockAction.RenewGroup)
@@ -71,19 +72,8 @@ public sealed class LockGroupTests : IAsyncDisposable
     }
 
     [Fact(Timeout = Hang.AfterMs)]
-    public async Task A_process_with_one_lock_or_none_leaves_the_rules_as_they_are()
-    {
-        var held = await HoldAsync("leader");
-        await _other.Leases.FindAsync("leader", Token);
-        for (var round = 0; round < 4; round++)
-            await RenewAsync(held);
-        Assert.Empty(Steps());
-    }
-
-    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_lock_that_has_ended_is_lost_alone_and_what_its_holder_does_then_delays_no_other()
     {
-        await BringGroupsAsync();
         var held = await HoldAsync("a", "b", "c");
         await RenewAsync(held);
         using var blocked = new ManualResetEventSlim();
@@ -102,7 +92,6 @@ public sealed class LockGroupTests : IAsyncDisposable
     [Fact(Timeout = Hang.AfterMs)]
     public async Task A_lock_whose_release_was_lost_ends_with_its_lease_while_the_others_are_renewed()
     {
-        await BringGroupsAsync();
         var held = await HoldAsync("a", "b");
         await RenewAsync(held);
         await _other.Leases.FindAsync("a", Token);
@@ -132,7 +121,6 @@ public sealed class LockGroupTests : IAsyncDisposable
     [Fact(Timeout = Hang.AfterMs)]
     public async Task Holders_that_are_cut_off_lose_their_locks_one_after_the_other_before_another_gets_one()
     {
-        await BringGroupsAsync();
         var held = await HoldAsync(Enumerable.Range(0, 100).Select(i => $"{i}"));
         await RenewAsync(held);
         await _other.Leases.FindAsync("0", Token);
@@ -154,7 +142,6 @@ public sealed class LockGroupTests : IAsyncDisposable
     [Fact(Timeout = Hang.AfterMs)]
     public async Task Each_lock_is_renewed_by_its_own_lease()
     {
-        await BringGroupsAsync();
         var brief = await HoldAsync("brief");
         var lasting = (await _locks.HoldAsync("lasting", TimeSpan.Zero, 2 * Lease, Token))!;
         await RenewAsync(brief);
@@ -168,7 +155,6 @@ public sealed class LockGroupTests : IAsyncDisposable
     [Fact(Timeout = Hang.AfterMs)]
     public async Task A_watcher_keeps_seeing_the_holder_of_a_lock_in_a_group()
     {
-        await BringGroupsAsync();
         var held = await HoldAsync("leader");
         await using var seen = _other.Leases.WatchAsync("leader", Token).GetAsyncEnumerator(Token);
         Assert.True(await seen.MoveNextAsync());
@@ -181,14 +167,6 @@ public sealed class LockGroupTests : IAsyncDisposable
         Assert.False(next.IsCompleted);
         await held[0].DisposeAsync();
         Assert.True(await next);
-    }
-
-    private async Task BringGroupsAsync()
-    {
-        var held = await HoldAsync("one", "two");
-        await Eventually.IsAsync(() => Steps().Contains(VersionStepKind.Take));
-        foreach (var each in held)
-            await each.DisposeAsync();
     }
 
     private Task<HeldLock[]> HoldAsync(params IEnumerable<string> names) =>
@@ -207,7 +185,7 @@ public sealed class LockGroupTests : IAsyncDisposable
         [
             .. _silo
                 .Entries("locks")
-                .Where(entry => VersionStep.Decode(entry.Span) is null)
+                .Where(entry => entry.Span is [(byte)'{', ..])
                 .Select(entry => JsonSerializer.Deserialize<LockCommand>(entry.Span, JsonSerializerOptions.Web)!),
         ];
 

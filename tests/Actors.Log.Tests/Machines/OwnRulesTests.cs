@@ -18,48 +18,72 @@ public sealed class OwnRulesTests
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    /// <summary>No process objects here: the one that does not know the rules is down.</summary>
-    [Fact(Timeout = Hang.AfterMs)]
-    public async Task New_rules_wait_for_their_format_and_earlier_ones_do_not()
+    /// <summary>No time passes here. 0.9 knows exactly these rules.</summary>
+    [Theory(Timeout = Hang.AfterMs)]
+    [InlineData("set")]
+    [InlineData("expiry")]
+    [InlineData("transaction")]
+    [InlineData("watch")]
+    [InlineData("resume")]
+    public async Task A_new_map_begins_in_the_latest_rules(string kind)
     {
-        await using var machine = Counter(isPatient: false, 3, 4);
-        await PassUntilAsync(async () => (await machine.QueryAsync(Token)).Version > 1);
-        await PassMinutesAsync();
-        await Assert.ThrowsAsync<VersionPendingException>(() => machine.RequireRulesAsync(3, Token));
-        Assert.Equal([(VersionStepKind.Ask, 2), (VersionStepKind.Take, 2)], Steps("counter").Distinct());
+        await using var map = new KeyValueMap(_cluster, options: Options, time: _time);
+        await map.GetAsync("a", Token);
+        Assert.Empty(_cluster.Entries("kv"));
 
-        _cluster.Format = 4;
+        await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => CallAsync(map, kind)));
 
-        await PassUntilAsync(async () => (await machine.QueryAsync(Token)).Version == 3);
-        Assert.Equal(4, await machine.ExecuteAsync(1, Token));
+        Assert.Equal([(VersionStepKind.Ask, 2), (VersionStepKind.Take, 2)], Steps("kv"));
+        Assert.All(_cluster.Entries("kv").Take(2), entry => Assert.NotNull(VersionStep.Decode(entry.Span)));
     }
 
     [Fact(Timeout = Hang.AfterMs)]
-    public async Task A_call_that_was_refused_for_the_format_asks_for_nothing_when_the_format_begins()
+    public async Task New_locks_begin_in_the_latest_rules()
     {
-        await using var machine = Counter(isPatient: true, 4);
-        await Assert.ThrowsAsync<VersionPendingException>(() => machine.RequireRulesAsync(2, Token));
+        await using var locks = new LockService(_cluster);
+        await locks.Leases.FindAsync("a", Token);
+        Assert.Empty(_cluster.Entries("locks"));
 
-        _cluster.Format = 4;
+        await locks.Leases.AcquireAsync("a", "owner", LockOptions.LeaseMax, Token);
 
-        await PassMinutesAsync();
-        Assert.Empty(Steps("counter"));
-        await PassAsync(machine.RequireRulesAsync(2, Token));
+        Assert.Equal([(VersionStepKind.Ask, 2), (VersionStepKind.Take, 2)], Steps("locks"));
+        Assert.Null(VersionStep.Decode(_cluster.Entries("locks").Last().Span));
+    }
+
+    /// <summary>An application's machine with the same rules changes them as the machines of 0.9 do.</summary>
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_process_that_waits_for_objections_follows_and_each_command_keeps_the_rules_of_its_slot()
+    {
+        await using var waiting = new ReplicatedStateMachine<long, long, long>(_cluster, "counter", 0, Adding(1), Options, _time)
+        {
+            LaterRules = [Adding(10)],
+        };
+        Assert.Equal(1, await waiting.ExecuteAsync(0, Token));
+        await Eventually.IsAsync("it asks", () => Task.FromResult(Steps("counter").Any()));
+
+        await using var own = Counter(10);
+
+        Assert.Equal(11, await own.ExecuteAsync(0, Token));
+        Assert.Equal(21, await waiting.ExecuteAsync(0, Token));
+        await using var replay = Counter(10);
+        Assert.Equal(21, (await replay.QueryAsync(Token)).State);
     }
 
     [Theory(Timeout = Hang.AfterMs)]
     [InlineData("expiry")]
     [InlineData("transaction")]
-    [InlineData("watch")]
-    public async Task A_call_that_an_earlier_process_has_refused_does_not_move_the_map_when_that_process_is_gone(string kind)
+    [InlineData("resume")]
+    public async Task A_map_that_is_opened_on_the_log_of_another_machine_leaves_its_rules_alone(string kind)
     {
         await using var map = new KeyValueMap(_cluster, options: Options, time: _time);
-        var refused = CallAsync();
-        await Eventually.IsAsync("it asks", () => Task.FromResult(Steps("kv").Any()));
-        await using (var earlier = Maps.Earlier(_cluster))
+        Task refused;
+        await using (var other = new ReplicatedStateMachine<long, long, long>(_cluster, "kv", 0, Adding(1), Maps.Options))
         {
-            await earlier.QueryAsync(Token);
+            await other.ExecuteAsync(1, Token);
+            await CallAsync(map, "set");
+            refused = CallAsync(map, kind);
             await Eventually.IsAsync("it objects", () => Task.FromResult(Steps("kv").Contains((VersionStepKind.Object, 1))));
+            Assert.Equal(2, await other.ExecuteAsync(1, Token));
         }
         await map.GetAsync("a", Token);
         await Assert.ThrowsAsync<VersionPendingException>(() => PassAsync(refused));
@@ -67,21 +91,13 @@ public sealed class OwnRulesTests
         await PassMinutesAsync();
 
         Assert.Equal([(VersionStepKind.Ask, 2)], Steps("kv").Where(step => step is not (VersionStepKind.Object, _)));
-        await PassAsync(CallAsync());
-
-        Task CallAsync() =>
-            kind switch
-            {
-                "expiry" => map.SetAsync("a", [1], TimeSpan.FromDays(1), cancellationToken: Token),
-                "transaction" => map.TransactAsync(t => t.Set("a", [1]), cancellationToken: Token),
-                _ => map.BeginWatchAsync("", after: 0, Token),
-            };
+        await PassAsync(CallAsync(map, "transaction"));
     }
 
     [Fact(Timeout = Hang.AfterMs)]
     public async Task Only_our_own_machines_that_a_process_uses_count_for_its_health()
     {
-        await using var later = Counter(isPatient: true, 3, 3);
+        await using var later = Counter(10, 100);
         await PassAsync(later.RequireRulesAsync(3, Token));
         await using var ofApplication = new ReplicatedStateMachine<long, long, long>(_cluster, "counter", 0, (sum, add) => (sum, add));
         await Assert.ThrowsAsync<VersionUnknownException>(() => ofApplication.QueryAsync(Token));
@@ -98,26 +114,20 @@ public sealed class OwnRulesTests
         Assert.Null(_cluster.Machines.NotReadyBecause);
     }
 
-    /// <summary>0.4 would pass over a larger one, and then miss the slots that were trimmed.</summary>
-    [Fact]
-    public void Larger_snapshots_wait_for_their_format()
-    {
-        var options = new StateMachineOptions { SnapshotBytesMax = 1L << 30, LargeSnapshotsFormat = 4 };
-        var host = new MachineHost(new(_cluster, "table", options), options, [], IsOwn: true, _time);
-        Assert.Equal(256 << 20, host.SnapshotBytesMax);
-        _cluster.Format = 4;
-        Assert.Equal(1 << 30, host.SnapshotBytesMax);
-    }
-
-    /// <summary>Each version adds what its format is.</summary>
-    private ReplicatedStateMachine<long, long, long> Counter(bool isPatient, params int[] formats) =>
-        new(_cluster, "counter", 0, (sum, add) => (sum + add, sum + add), Options, _time)
+    private static Task CallAsync(KeyValueMap map, string kind) =>
+        kind switch
         {
-            OwnRules = [.. formats.Select(format => (format, Adding(format)))],
-            IsPatient = isPatient,
+            "set" => map.SetAsync("a", [1], cancellationToken: Token),
+            "expiry" => map.SetAsync("a", [1], TimeSpan.FromDays(1), cancellationToken: Token),
+            "transaction" => map.TransactAsync(t => t.Set("a", [1]), cancellationToken: Token),
+            _ => map.BeginWatchAsync("", after: kind == "resume" ? 0 : null, Token),
         };
 
-    private static Func<long, long, (long, long)> Adding(int format) => (sum, _) => (sum + format, sum + format);
+    /// <param name="later">What each later version adds.</param>
+    private ReplicatedStateMachine<long, long, long> Counter(params int[] later) =>
+        new(_cluster, "counter", 0, Adding(1), Options, _time) { OwnRules = [.. later.Select(Adding)] };
+
+    private static Func<long, long, (long, long)> Adding(int amount) => (sum, _) => (sum + amount, sum + amount);
 
     private Task PassUntilAsync(Func<Task<bool>> condition, [CallerArgumentExpression(nameof(condition))] string what = "") =>
         Eventually.IsAsync(what, () =>

@@ -4,7 +4,7 @@ using Actors.Log.Machines;
 
 namespace Actors.Silo.Tests;
 
-/// <summary>The map while a node of an earlier release uses it.</summary>
+/// <summary>The map while a machine with other rules uses its log.</summary>
 public sealed class MapUpgradeTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -13,8 +13,8 @@ public sealed class MapUpgradeTests
     public async Task A_watch_that_cannot_go_on_yet_says_why()
     {
         var registers = new MemoryRegisters();
-        await using var earlier = new ReplicatedStateMachine<int, JsonElement, int>(registers, "kv", 0, static (state, _) => (state, 0));
-        await earlier.QueryAsync(Token);
+        await using var other = new ReplicatedStateMachine<int, JsonElement, int>(registers, "kv", 0, static (state, _) => (state, 0));
+        await other.ExecuteAsync(JsonSerializer.SerializeToElement(1), Token);
         await using var server = await StubServer.StartAsync(registers);
         using var watch = new HttpRequestMessage(HttpMethod.Get, "/kv")
         {
