@@ -12,10 +12,6 @@ internal static class Fuzz
     /// <summary>Exceptions with their texts and stacks.</summary>
     private const int BytesAlways = 64 * 1024;
 
-    /// <summary>What a decoder sets aside for an input comes each time, and other costs pass: the text of a new kind of exception, or
-    /// the 256 earlier exceptions of other tests that a starting silo examines in the next throws.</summary>
-    private const int RepeatsMax = 300;
-
     private static readonly long s_inputs = long.Parse(
         Environment.GetEnvironmentVariable("FUZZ_INPUTS") ?? "5000",
         CultureInfo.InvariantCulture
@@ -54,8 +50,9 @@ internal static class Fuzz
                 bytes =>
                 {
                     var most = bytesAlways + (long)bytesPerByte * bytes.Length;
+                    // What is only set aside once, as for the text of a new kind of exception, is not there the second time.
                     var allocated = Allocated<TRefusal>(decode, bytes);
-                    for (var repeats = 0; allocated > most && repeats < RepeatsMax; repeats++)
+                    if (allocated > most)
                         allocated = Allocated<TRefusal>(decode, bytes);
                     Assert.True(allocated <= most, $"{allocated} bytes for {bytes.Length} of input.");
                 },

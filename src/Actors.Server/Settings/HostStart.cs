@@ -32,6 +32,7 @@ internal sealed partial class HostStart(
             End();
             return;
         }
+        start.Begin();
         if (start.FallsBackBecause is { } problem)
             LogFallback(start.Copy.Prefix, problem, SettingProblems.Some(start.Differences), $"{start.Notes}");
         lifetime.ApplicationStopping.Register(OnStopping);

@@ -21,13 +21,13 @@ internal sealed class SettingsStart
     private readonly Lock _lock = new();
     private readonly SettingsCopy _goodCopy;
     private readonly string _file;
-    private readonly EarlyExceptions _early = new();
 
     // Null if there is nothing to note, or no longer.
     private StartNote? _note;
     private FileStream? _running;
     private volatile Exception? _thrown;
-    private bool _hasSucceeded;
+    private bool _hasHost,
+        _hasSucceeded;
 
     public SettingsStart(SettingsCopy copy)
     {
@@ -81,12 +81,10 @@ internal sealed class SettingsStart
     }
 
     /// <summary>An exception was thrown on any thread. The process may still handle the exception.</summary>
-    public void Observe(Exception exception)
-    {
-        _thrown = exception;
-        if (!_hasSucceeded)
-            _early.Add(exception);
-    }
+    public void Observe(Exception exception) => _thrown = exception;
+
+    /// <summary>A host begins to start its services.</summary>
+    public void Begin() => _hasHost = true;
 
     /// <summary>The host has started. Until <see cref="End"/>, a failure still takes that back.</summary>
     public void Succeed()
@@ -143,8 +141,8 @@ internal sealed class SettingsStart
         AppDomain.CurrentDomain.ProcessExit -= OnExit;
         Open.TryRemove(new($"{Copy}", this));
         // A program may catch the failure of its host, and start another one or end with 0. No event of the host tells of it.
-        if (_early.TakeFailure() is { } failure && !_hasSucceeded)
-            Fail(failure);
+        if (_hasHost && _running is { CanWrite: true })
+            Fail("The host did not start.", isFailure: false);
         lock (_lock)
         {
             Withdraw();

@@ -4,10 +4,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace Actors.Server.Tests.Settings;
 
-/// <summary>A host that cannot start with its newest settings. The class runs alone: a start takes the failure of any host in the process
-/// for its own.</summary>
-[Collection(nameof(SettingsFallbackTests))]
-[CollectionDefinition(nameof(SettingsFallbackTests), DisableParallelization = true)]
+/// <summary>A host that cannot start with its newest settings.</summary>
 public sealed class SettingsFallbackTests : IAsyncLifetime
 {
     private readonly SettingsWorld _world = new();
@@ -59,35 +56,24 @@ public sealed class SettingsFallbackTests : IAsyncLifetime
         Assert.Contains("FormatException", Assert.Single(_world.Warnings), StringComparison.Ordinal);
     }
 
-    /// <summary>The program catches the exception, so the process sees none.</summary>
+    /// <summary>The program catches the exception, so the process does not learn whether the cluster was the cause.</summary>
     [Theory(Timeout = Hang.AfterMs)]
-    [InlineData(true, true)]
-    [InlineData(true, false)]
-    [InlineData(false, true)]
-    public async Task A_hosted_service_that_cannot_use_a_value_fails_only_one_start(bool isMade, bool isDisposedOf)
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_hosted_service_that_cannot_use_a_value_fails_two_starts(bool isDisposedOf)
     {
-        using var host = _world.Build(builder =>
-            builder.Services.Insert(
-                0,
-                ServiceDescriptor.Singleton<IHostedService>(_ =>
-                    isMade ? new Starter(builder.Configuration) : throw new InvalidOperationException("Workers is no number.")
-                )
-            )
-        );
-        await Assert.ThrowsAsync<InvalidOperationException>(() => host.StartAsync(Token));
-        if (isDisposedOf)
-            host.Dispose();
+        using var first = await FailAsync();
+        using var second = await FailAsync();
         Assert.Equal("4", await StartAsync());
-    }
 
-    [Fact(Timeout = Hang.AfterMs)]
-    public async Task A_failed_start_counts_although_many_exceptions_follow()
-    {
-        using (var host = _world.Build(builder => builder.Services.AddHostedService<Starter>()))
+        async Task<IHost> FailAsync()
+        {
+            var host = _world.Build(builder => builder.Services.AddHostedService<Starter>());
             await Assert.ThrowsAsync<InvalidOperationException>(() => host.StartAsync(Token));
-        for (var other = 0; other < 1000; other++)
-            Assert.Throws<FormatException>(() => Guid.Parse("other"));
-        Assert.Equal("4", await StartAsync());
+            if (isDisposedOf)
+                host.Dispose();
+            return host;
+        }
     }
 
     /// <summary>Starts a host that validates its options, and returns the value with which it did.</summary>
