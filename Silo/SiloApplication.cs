@@ -47,7 +47,7 @@ internal static class SiloApplication
     {
         try
         {
-            return WebApplication.CreateBuilder(new WebApplicationOptions { ContentRootPath = directory });
+            return WebApplication.CreateBuilder(new WebApplicationOptions { ContentRootPath = directory }).RequireReadableFiles();
         }
         // The message names the file.
         catch (InvalidDataException exception)

@@ -33,7 +33,7 @@ internal static class NodeApplication
     {
         try
         {
-            return WebApplication.CreateBuilder();
+            return WebApplication.CreateBuilder().RequireReadableFiles();
         }
         // The message names the file.
         catch (InvalidDataException exception)

@@ -32,6 +32,9 @@ internal sealed class ToolLine
 
     public bool IsReaderGone { get; set; }
 
+    /// <inheritdoc cref="Terminal.EscapesJson"/>
+    public bool EscapesJson { get; set; }
+
     /// <summary>Tables end their lines as the system does, whatever the writer says.</summary>
     public string Output => _output.ToString().Replace(System.Environment.NewLine, "\n", StringComparison.Ordinal);
 
@@ -49,6 +52,7 @@ internal sealed class ToolLine
             new Terminal(_output, SharedError, () => new MemoryStream(Input), () => RawOutput, IsTerminal, IsTerminal)
             {
                 IsInputTerminal = IsTerminal,
+                EscapesJson = EscapesJson,
                 IsReaderGone = () => IsReaderGone,
             },
             TimeProvider.System,

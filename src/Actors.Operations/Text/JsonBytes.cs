@@ -1,10 +1,12 @@
 using System.Buffers;
+using System.Globalization;
+using System.Text;
 using System.Text.Json;
 using System.Text.Unicode;
 
 namespace Actors.Operations;
 
-/// <summary>Changes only the white space of JSON. Numbers, escapes and the order of members stay as they are, at any depth.</summary>
+/// <summary>Changes the layout of JSON. Numbers, escapes and the order of members stay as they are, at any depth.</summary>
 internal static class JsonBytes
 {
     /// <summary>jq reads no more than 128 levels of objects.</summary>
@@ -39,9 +41,20 @@ internal static class JsonBytes
         return output.WrittenSpan.ToArray();
     }
 
-    /// <summary>Whether the bytes are this compact JSON, but for their white space.</summary>
+    /// <summary>Whether the bytes are this compact JSON, but for their white space, and the escapes of <see cref="ToAscii"/>.</summary>
     public static bool IsSame(ReadOnlySpan<byte> bytes, ReadOnlySpan<byte> compact) =>
-        IsJson(bytes) && compact.SequenceEqual(Compact(bytes));
+        IsJson(bytes) && ToAscii(compact).SequenceEqual(ToAscii(Compact(bytes)));
+
+    /// <summary>The same JSON with an escape for each character outside ASCII, so that every code page reads it alike.</summary>
+    public static ReadOnlySpan<byte> ToAscii(ReadOnlySpan<byte> json)
+    {
+        if (Ascii.IsValid(json))
+            return json;
+        var escaped = new StringBuilder(json.Length);
+        foreach (var c in Encoding.UTF8.GetString(json))
+            _ = char.IsAscii(c) ? escaped.Append(c) : escaped.Append(CultureInfo.InvariantCulture, $"\\u{(int)c:x4}");
+        return Encoding.ASCII.GetBytes(escaped.ToString());
+    }
 
     /// <exception cref="JsonException">It is no JSON.</exception>
     public static void Write(ReadOnlySpan<byte> json, IBufferWriter<byte> output, bool indents, int indentsMax = PortableDepth)

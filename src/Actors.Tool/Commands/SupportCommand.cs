@@ -39,7 +39,8 @@ internal static class SupportCommand
             return await FileArguments.WriteAsync(runner.Terminal, path, async to =>
             {
                 using var cluster = program.Open(parsed);
-                await JsonSerializer.SerializeAsync(to, await ReportAsync(cluster, now, cancellationToken), Readable, cancellationToken);
+                var report = JsonSerializer.SerializeToUtf8Bytes(await ReportAsync(cluster, now, cancellationToken), Readable);
+                to.Write(path == FileArguments.Standard ? runner.Terminal.ForOutput(report) : report);
                 to.WriteByte((byte)'\n');
                 var name = path == FileArguments.Standard ? "The report" : path;
                 return Answer.Line(ExitCode.Done, new { File = path }, $"{name} is written. Review it before you share it.");

@@ -52,7 +52,7 @@ internal sealed class ListOptions
         var (terminal, after) = (_runner.Terminal, parsed.GetValue(_after) is { Length: > 0 } token ? token : null);
         var pages = source.ReadAsync(after, parsed.GetValue(_limit) ?? long.MaxValue, PageMax, cancellationToken);
         if (_runner.AsJson(parsed))
-            return await PrintJsonAsync(pages, form, terminal.Output);
+            return await PrintJsonAsync(pages, form, terminal);
         var (count, nameless, next) = (0L, 0L, (string?)null);
         await foreach (var page in pages)
         {
@@ -69,9 +69,9 @@ internal sealed class ListOptions
     }
 
     /// <summary>One object, with an item in each line. If the list fails on its way, the object has the token to go on.</summary>
-    private static async Task<Answer> PrintJsonAsync<T>(IAsyncEnumerable<Page<T>> pages, ListForm<T> form, TextWriter output)
+    private static async Task<Answer> PrintJsonAsync<T>(IAsyncEnumerable<Page<T>> pages, ListForm<T> form, Terminal terminal)
     {
-        var (last, nameless, before) = ((Page<T>?)null, 0L, "\n");
+        var (output, last, nameless, before) = (terminal.Output, (Page<T>?)null, 0L, "\n");
         try
         {
             await foreach (var page in pages)
@@ -81,13 +81,13 @@ internal sealed class ListOptions
                 (last, nameless) = (page, nameless + page.Nameless);
                 if (page.Items.Count == 0)
                     continue;
-                output.Write(before + string.Join(",\n", page.Items.Select(item => JsonText.Of(form.Json(item)))));
+                output.Write(before + string.Join(",\n", page.Items.Select(item => terminal.JsonOf(form.Json(item)))));
                 before = ",\n";
             }
         }
         finally
         {
-            var rest = (last?.Next is { } next ? $",\"next\":{JsonText.Of(next)}" : "") + (nameless > 0 ? $",\"nameless\":{nameless}" : "");
+            var rest = (last?.Next is { } next ? $",\"next\":{terminal.JsonOf(next)}" : "") + (nameless > 0 ? $",\"nameless\":{nameless}" : "");
             if (last is not null)
                 output.WriteLine($"\n]{rest}}}");
         }

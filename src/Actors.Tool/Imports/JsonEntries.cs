@@ -34,22 +34,15 @@ internal sealed class JsonEntries
         pipe.AdvanceTo(begin.Start);
         await using var utf8 =
             encoding is UTF8Encoding ? pipe.AsStream() : Encoding.CreateTranscodingStream(pipe.AsStream(), encoding, Encoding.UTF8);
-        var (entries, isGarbled) = (new JsonEntries(), (bool?)null);
+        var entries = new JsonEntries();
         do
         {
             await entries.FillAsync(utf8, encoding, cancellationToken);
             while (entries.Take() is { } entry)
-            {
-                // A few right letters may look garbled, but not all of a file.
-                if (encoding is UnicodeEncoding && isGarbled != false && !Ascii.IsValid(entry.Json.Span))
-                    isGarbled = SavedText.LooksGarbled(Encoding.UTF8.GetString(entry.Json.Span));
                 yield return entry;
-            }
         } while (!entries._isAtEnd);
         if (entries._isInArray)
             throw new InvalidDataException("ends before its array does: the file is truncated.");
-        if (isGarbled == true)
-            throw new InvalidDataException(SavedText.Garbled);
     }
 
     private async Task FillAsync(Stream utf8, Encoding saved, CancellationToken cancellationToken)
@@ -68,11 +61,10 @@ internal sealed class JsonEntries
         }
         catch (DecoderFallbackException exception)
         {
-            throw new InvalidDataException(
-                $"is not {saved.WebName.ToUpperInvariant()} throughout: save it with the encoding UTF-8.",
-                exception
-            );
+            throw SavedText.Refusal(saved, "throughout", exception);
         }
+        if (_buffer.AsSpan(0, _end).IndexOf((byte)0) is >= 0 and var zero)
+            throw SavedText.Refusal(saved, $"in line {_line + _buffer.AsSpan(0, zero).Count((byte)'\n')}");
     }
 
     /// <summary>The next object; null if the buffer does not have all of it.</summary>
@@ -131,7 +123,7 @@ internal sealed class JsonEntries
         }
         return Utf8.IsValid(rest[..(int)reader.BytesConsumed])
             ? (int)reader.BytesConsumed
-            : throw new InvalidDataException($"is not UTF-8 in the object that begins in line {_line}: save it with the encoding UTF-8.");
+            : throw SavedText.Refusal(Encoding.UTF8, $"in the object that begins in line {_line}");
     }
 
     private ReadOnlyMemory<byte> Pass(int length)

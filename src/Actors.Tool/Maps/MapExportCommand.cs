@@ -35,7 +35,7 @@ internal static class MapExportCommand
                 // An item is a line, so that a comparison of two files shows what has changed.
                 foreach (var item in items)
                 {
-                    terminal.Output.Write($"{before}  {JsonText.Of(item)}");
+                    terminal.Output.Write($"{before}  {terminal.JsonOf(item)}");
                     before = ",\n";
                 }
                 terminal.Output.Write("\n]}\n");

@@ -48,7 +48,7 @@ internal static class MapImportCommand
             await using var file = FileArguments.Open(terminal, path);
             using var bytes = new MemoryStream();
             await file.CopyToAsync(bytes, cancellationToken);
-            var text = SavedText.Decode(bytes.GetBuffer().AsSpan(0, (int)bytes.Length));
+            var text = SavedText.Decode(bytes.ToArray());
             if (string.IsNullOrWhiteSpace(text))
                 throw new UsageException($"'{path}' is empty: its export may have failed. Nothing was set.");
             var items = JsonSerializer.Deserialize<Exported>(text, Json)?.Items;

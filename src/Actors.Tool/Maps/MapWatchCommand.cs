@@ -27,14 +27,14 @@ internal static class MapWatchCommand
         command.EndsWithReader = _ => true;
         handle(command, async (parsed, open, cancellationToken) =>
         {
-            var (output, asJson) = (runner.Terminal.Output, runner.AsJson(parsed));
+            var (terminal, asJson) = (runner.Terminal, runner.AsJson(parsed));
             try
             {
                 await using var map = await open();
                 await map.WatchAsync(
                     parsed.GetRequiredValue(prefix),
                     parsed.GetValue(after),
-                    change => output.WriteLine(asJson ? JsonText.Of(change) : $"{WordOf(change.Kind)} {LineOf(change)}"),
+                    change => terminal.Output.WriteLine(asJson ? terminal.JsonOf(change) : $"{WordOf(change.Kind)} {LineOf(change)}"),
                     cancellationToken
                 );
             }

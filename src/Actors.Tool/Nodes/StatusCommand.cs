@@ -62,7 +62,7 @@ internal static class StatusCommand
         try
         {
             if (asJson)
-                await RepeatAsync(async () => terminal.Output.WriteLine(JsonText.Of(await AskAsync(cluster, cancellationToken))));
+                await RepeatAsync(async () => terminal.Output.WriteLine(terminal.JsonOf(await AskAsync(cluster, cancellationToken))));
             else if (terminal.IsOutputTerminal)
                 await terminal
                     .Console.Live(new Text("Waiting for the first answer."))

@@ -36,7 +36,7 @@ internal sealed record Answer(int ExitCode, object? Json, Action<Terminal> Print
         if (!asJson)
             Print(terminal);
         else if (Json is not null)
-            terminal.Output.WriteLine(JsonText.Of(Json));
+            terminal.Output.WriteLine(terminal.JsonOf(Json));
     }
 
     private sealed record Failed(string Error, string Message, object? Proposal);

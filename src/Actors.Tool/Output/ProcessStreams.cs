@@ -19,6 +19,7 @@ internal static class ProcessStreams
         )
         {
             IsInputTerminal = !Console.IsInputRedirected,
+            EscapesJson = OperatingSystem.IsWindows() && Console.IsOutputRedirected,
             IsReaderGone = OperatingSystem.IsWindows() ? IsPipeClosing : IsHungUp,
         };
 

@@ -1,3 +1,4 @@
+using System.Text;
 using Actors.Operations;
 using Spectre.Console;
 
@@ -29,6 +30,10 @@ internal sealed class Terminal(
     /// <summary>Whether a person sees <see cref="Output"/>.</summary>
     public bool IsOutputTerminal { get; private set; } = isOutputTerminal;
 
+    /// <summary>Whether JSON on the standard output has only ASCII. PowerShell reads a pipe in a code page, which garbles all
+    /// else.</summary>
+    public bool EscapesJson { get; set; }
+
     /// <summary>Whether a person types the standard input.</summary>
     public bool IsInputTerminal { get; init; }
 
@@ -47,6 +52,12 @@ internal sealed class Terminal(
     /// <summary><see cref="Error"/>, for progress.</summary>
     public IAnsiConsole ErrorConsole { get; } = Create(error);
 
+    /// <summary>A value as one line of JSON for <see cref="Output"/>.</summary>
+    public string JsonOf(object value) => Encoding.UTF8.GetString(ForOutput(Encoding.UTF8.GetBytes(JsonText.Of(value))));
+
+    /// <summary>JSON as the standard output gets it: see <see cref="EscapesJson"/>.</summary>
+    public ReadOnlySpan<byte> ForOutput(ReadOnlySpan<byte> json) => EscapesJson ? JsonBytes.ToAscii(json) : json;
+
     /// <summary>Takes the standard output for a file's content, all of which must arrive. From now on, answers go to the standard
     /// error.</summary>
     public Stream TakeOutput()
@@ -58,15 +69,15 @@ internal sealed class Terminal(
     /// <summary>Runs something whose <see cref="Output"/> and raw output go to a file.</summary>
     public async Task<T> RedirectAsync<T>(Stream file, Func<Task<T>> run)
     {
-        var before = (Output, OpenRawOutput, IsOutputTerminal);
-        (Output, OpenRawOutput, IsOutputTerminal) = (ProcessStreams.Utf8(file), () => file, false);
+        var before = (Output, OpenRawOutput, IsOutputTerminal, EscapesJson);
+        (Output, OpenRawOutput, IsOutputTerminal, EscapesJson) = (ProcessStreams.Utf8(file), () => file, false, false);
         try
         {
             return await run();
         }
         finally
         {
-            (Output, OpenRawOutput, IsOutputTerminal) = before;
+            (Output, OpenRawOutput, IsOutputTerminal, EscapesJson) = before;
         }
     }
 

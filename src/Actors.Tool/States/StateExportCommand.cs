@@ -27,8 +27,9 @@ internal static class StateExportCommand
         {
             var (terminal, isShown) = (access.Runner.Terminal, !access.Runner.AsJson(parsed));
             var query = await new NumberKeys(data, cancellationToken).ResolveAsync(selection.QueryOf(parsed));
-            var export = new Export(data.Of(query, withBytes: true), terminal.Error, parsed.GetValue(plain));
             var file = command.EndsWithReader(parsed) ? null : parsed.GetValue(output);
+            var isEscaped = file is null && terminal.EscapesJson;
+            var export = new Export(data.Of(query, withBytes: true), terminal.Error, parsed.GetValue(plain), isEscaped);
             if (file is null)
                 await export.PipeAsync(
                     StateLines.OutputOf(terminal),
@@ -69,7 +70,7 @@ internal static class StateExportCommand
 
     /// <param name="source">The states.</param>
     /// <param name="error">Gets the names of damaged ones.</param>
-    private sealed class Export(PageSource<StoredState> source, TextWriter error, bool isPlain)
+    private sealed class Export(PageSource<StoredState> source, TextWriter error, bool isPlain, bool isEscaped)
     {
         public long States { get; private set; }
 
@@ -88,7 +89,8 @@ internal static class StateExportCommand
                     write(bytes);
                     Bytes += bytes.Length;
                 },
-                isPlain
+                isPlain,
+                isEscaped
             );
             await foreach (var page in source.ReadAsync(null, long.MaxValue, Paging.LimitMax, cancellationToken))
             {

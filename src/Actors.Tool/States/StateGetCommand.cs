@@ -36,7 +36,7 @@ internal static class StateGetCommand
             if (!asJson && await search.FindNumberWarningAsync(typed.Prefix) is { } warning)
                 terminal.Error.WriteLine(warning);
             if (asJson)
-                new StateLines(StateLines.OutputOf(terminal), parsed.GetValue(plain)).Write(states);
+                new StateLines(StateLines.OutputOf(terminal), parsed.GetValue(plain), terminal.EscapesJson).Write(states);
             else
                 foreach (var state in states)
                     Print(
@@ -65,7 +65,7 @@ internal static class StateGetCommand
         if (isNamed)
             terminal.Error.WriteLine(VisibleText.InLine($"{state.Id}: {Amounts.Of(state.Size, "byte")}, ETag {state.ETag}"));
         if (!terminal.IsOutputTerminal)
-            terminal.OpenRawOutput().Write(bytes.Span);
+            terminal.OpenRawOutput().Write(JsonBytes.IsJson(bytes.Span) ? terminal.ForOutput(bytes.Span) : bytes.Span);
         else if (JsonBytes.IsJson(bytes.Span))
         {
             var indented = new ArrayBufferWriter<byte>();

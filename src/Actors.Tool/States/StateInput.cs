@@ -39,7 +39,7 @@ internal sealed class StateInput(string name, byte[] bytes)
         static bool IsBrokenJson(string text) => text.TrimStart() is [] or ['{' or '[' or '"', ..] && !File.Exists(text);
     }
 
-    /// <summary>The bytes to store: JSON as compact UTF-8, however it was saved, and anything else as it is.</summary>
+    /// <summary>The bytes to store: JSON as compact UTF-8, and anything else as it is.</summary>
     /// <param name="present">The present version; null if there is none.</param>
     /// <param name="isRaw">Whether to take the bytes as they are in any case.</param>
     /// <exception cref="UsageException">It is empty, too large, or would replace JSON by something else.</exception>
@@ -56,7 +56,7 @@ internal sealed class StateInput(string name, byte[] bytes)
     {
         var wasJson = present is { } old && JsonBytes.IsJson(old.Span);
         var wasBytes = present is not null && !wasJson;
-        // Whatever its encoding is.
+        // JSON in an encoding that cannot be read must not become a binary state.
         var hasMembers =
             bytes.AsSpan().TrimStart((ReadOnlySpan<byte>)[0, 9, 10, 13, 32, 0xEF, 0xBB, 0xBF, 0xFE, 0xFF]) is [(byte)'{' or (byte)'[', ..];
         try
@@ -66,7 +66,7 @@ internal sealed class StateInput(string name, byte[] bytes)
                 throw Empty();
             var json = JsonBytes.Compact(Encoding.UTF8.GetBytes(text));
             // A few bytes of a binary state may read as a number.
-            if (!wasJson && json is not [(byte)'{' or (byte)'[', ..] && (wasBytes || bytes.Contains((byte)0)))
+            if (wasBytes && json is not [(byte)'{' or (byte)'[', ..])
                 return bytes;
             if (json.AsSpan().StartsWith("{\"grain\":"u8) && IsExported(json))
                 throw Refusal("is a line of an export, not the state alone. 'actors state import' takes such lines.");

@@ -14,7 +14,8 @@ namespace Actors.Tool;
 /// </summary>
 /// <param name="write">Gets whole lines.</param>
 /// <param name="isPlain">Whether a state that has a plain form gets <c>plain</c> instead, which no import takes.</param>
-internal sealed class StateLines(Action<ReadOnlySpan<byte>> write, bool isPlain = false)
+/// <param name="isEscaped">Whether <paramref name="write"/> escapes what is not ASCII, which changes the bytes of a value.</param>
+internal sealed class StateLines(Action<ReadOnlySpan<byte>> write, bool isPlain = false, bool isEscaped = false)
 {
     private const int PartBytes = 64 * 1024;
 
@@ -30,8 +31,13 @@ internal sealed class StateLines(Action<ReadOnlySpan<byte>> write, bool isPlain 
         };
 
     /// <summary>Writes to the standard output: the bytes if it is redirected, and else text that cannot control the terminal.</summary>
-    public static Action<ReadOnlySpan<byte>> OutputOf(Terminal terminal) =>
-        terminal.IsOutputTerminal ? bytes => terminal.Output.Write(Encoding.UTF8.GetString(bytes)) : terminal.OpenRawOutput().Write;
+    public static Action<ReadOnlySpan<byte>> OutputOf(Terminal terminal)
+    {
+        if (terminal.IsOutputTerminal)
+            return lines => terminal.Output.Write(Encoding.UTF8.GetString(lines));
+        var output = terminal.OpenRawOutput();
+        return lines => output.Write(terminal.ForOutput(lines));
+    }
 
     /// <summary>What to say of a state whose bytes are missing.</summary>
     public static string DamageOf(StoredState state) =>
@@ -83,7 +89,7 @@ internal sealed class StateLines(Action<ReadOnlySpan<byte>> write, bool isPlain 
             json.WritePropertyName("value"u8);
             json.WriteRawValue(_value.WrittenSpan, skipInputValidation: true);
         }
-        if (bytes.IsEmpty || _value.WrittenCount != bytes.Length || RoundedNumbers.WouldRound(bytes))
+        if (bytes.IsEmpty || _value.WrittenCount != bytes.Length || RoundedNumbers.WouldRound(bytes) || (isEscaped && !Ascii.IsValid(bytes)))
             json.WriteBase64String("valueBase64"u8, bytes);
     }
 

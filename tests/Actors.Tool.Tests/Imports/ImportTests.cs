@@ -36,7 +36,7 @@ public sealed class ImportTests : DataTests
             { "utf-8", $"{Ada}{Bob}".Replace(":", ": ").Replace(",", ",\n  ") },
             { "utf-8", $"{Ada}\n{Bob}".Replace("\"value\"", "\"valueBase64\":null,\"etag\":null,\"more\":{\"grain\":1},\"Value\"") },
             { "utf-16", $"\uFEFF{Ada}\r\n{Bob}\r\n" },
-            { "utf-16BE", $"{Ada}\r{Bob}" },
+            { "utf-16BE", $"\uFEFF{Ada}\r{Bob}" },
             { "utf-32", $"\uFEFF{Ada}\n{Bob}" },
         };
 
@@ -140,8 +140,6 @@ public sealed class ImportTests : DataTests
         await ImportAsync(2, "\n", "", "has no state");
         Tool.Input = Encoding.Latin1.GetBytes($"{Bob}\n{Ada}");
         await ExpectAsync(2, "state import", "is not UTF-8 in the object that begins in line 2");
-        Tool.Input = Encoding.Unicode.GetBytes(Encoding.Latin1.GetString(Encoding.UTF8.GetBytes($"{Bob}\n{Ada}")));
-        await ExpectAsync(2, "state import", "garbled");
         Assert.Equal(0, Data.Writes);
     }
 

@@ -161,7 +161,7 @@ public sealed class StateTests : DataTests
     {
         var encoding = Encoding.GetEncoding(name);
         var text = $"// corrected\n{Indented}".Replace("{}", "{},").ReplaceLineEndings("\r\n");
-        foreach (var (grain, mark) in new[] { ("cart/ada", encoding.GetPreamble()), ("cart/new", []) })
+        foreach (var (grain, mark) in new[] { ("cart/ada", encoding.GetPreamble()), ("cart/new", name == "utf-8" ? [] : encoding.GetPreamble()) })
         {
             await File.WriteAllBytesAsync(PathOf("cart"), [.. mark, .. encoding.GetBytes(text)]);
             await ExpectAsync(0, $"state set {grain} {PathOf("cart")}");

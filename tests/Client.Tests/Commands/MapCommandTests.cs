@@ -38,9 +38,8 @@ public sealed class MapCommandTests
     [InlineData("utf-8", "\uFEFF", "\r\n\r\n", "")]
     [InlineData("utf-8", "\uFEFF\uFEFF", "\r", "\u001A")]
     [InlineData("utf-16", "\uFEFF", "\r\n", "")]
-    [InlineData("utf-16", "", "\n", "")]
+    [InlineData("utf-8", "", "\r\n", "")]
     [InlineData("utf-16BE", "\uFEFF", "\n", "")]
-    [InlineData("utf-16BE", "", "\n", "")]
     [InlineData("utf-32", "\uFEFF", "\n", "")]
     [InlineData("utf-32BE", "\uFEFF", "\n", "")]
     public async Task A_file_is_read_as_people_save_it(string encoding, string begin, string line, string end)
@@ -70,8 +69,7 @@ public sealed class MapCommandTests
                 ([.. Encoding.UTF8.Preamble, .. Encoding.Latin1.GetBytes(Text)], "is not UTF-8 in line 2"),
                 ([], "is empty"),
                 (halfOfAPair, "is not UTF-16 in line 2"),
-                (ByPowerShell(437), "PowerShell"),
-                (ByPowerShell(1252), "PowerShell"),
+                (Encoding.Unicode.GetBytes(Text.Replace('ö', 'o')), "is not UTF-8 in line 1"),
             }
         )
         {
@@ -81,11 +79,6 @@ public sealed class MapCommandTests
         }
         Assert.Equal(2, await _client.RunAsync("kv", "import", ""));
         Assert.Equal(1, await _client.RunAsync("kv", "get", "a"));
-
-        static byte[] ByPowerShell(int codePage) =>
-            Encoding.Unicode.GetBytes(
-                $"\uFEFF{CodePagesEncodingProvider.Instance.GetEncoding(codePage)!.GetString(Encoding.UTF8.GetBytes(Text))}"
-            );
     }
 
     [Fact]

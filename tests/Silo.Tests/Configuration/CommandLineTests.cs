@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using System.Text;
 using Actors.Node.Configuration;
 using Actors.Silo.Configuration;
 using Microsoft.Extensions.Configuration;
@@ -75,6 +76,29 @@ public sealed class CommandLineTests(SharedSilo silo)
         var told = Assert.Throws<SettingsException>(() => SiloApplication.ReadFiles(directory.Path)).Message;
         Assert.Contains(file, told, StringComparison.Ordinal);
         Assert.Contains(problem, told, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("utf-8", false)]
+    [InlineData("utf-8", true)]
+    [InlineData("utf-16", true)]
+    [InlineData("utf-16BE", true)]
+    public void A_file_of_settings_is_read_as_it_was_saved_or_refused(string name, bool hasMark)
+    {
+        const string Json = "{\r\n\"Data\": \"/srv/Köln\" }";
+        using var directory = new TempDirectory();
+        var (file, encoding) = (Path.Combine(directory.Path, "appsettings.json"), Encoding.GetEncoding(name));
+        var mark = hasMark ? encoding.GetPreamble() : [];
+        File.WriteAllBytes(file, [.. mark, .. encoding.GetBytes(Json)]);
+        using (var read = SiloApplication.ReadFiles(directory.Path).Configuration)
+            Assert.Equal("/srv/Köln", read["Data"]);
+
+        // In UTF-16, half a surrogate pair.
+        byte[] unreadable = name == "utf-8" ? [0xF6] : [0xD8, 0xD8];
+        var parts = Array.ConvertAll(Json.Split('ö'), encoding.GetBytes);
+        File.WriteAllBytes(file, [.. mark, .. parts[0], .. unreadable, .. parts[1]]);
+        var told = Assert.Throws<SettingsException>(() => SiloApplication.ReadFiles(directory.Path)).Message;
+        Assert.StartsWith($"'{file}' is not UTF-8 in line 2", told, StringComparison.Ordinal);
     }
 
     [Fact]
