@@ -19,10 +19,20 @@ internal static class FeedClusters
         await (value is null ? states.ClearAsync(id, etag!, Token) : states.WriteAsync(id, value, etag, Token));
     }
 
-    public static Task HasProblemAsync(this InProcessTestCluster cluster, string kind, string text) =>
-        Eventually.IsAsync($"the problem {kind} says '{text}'", async () =>
-            (await cluster.Services("n1").GetRequiredService<IClusterOperator>().GetStatusAsync(Token)).Problems!.Any(problem =>
-                problem.Name == kind && $"{problem.Detail} {problem.Remedy}".Contains(text, StringComparison.Ordinal)
-            )
-        );
+    /// <returns>The problem's remedy.</returns>
+    public static async Task<string> HasProblemAsync(this InProcessTestCluster cluster, string kind, string text)
+    {
+        string? remedy = null;
+        await Eventually.IsAsync($"the problem {kind} says '{text}'", async () =>
+        {
+            var status = await cluster.Services("n1").GetRequiredService<IClusterOperator>().GetStatusAsync(Token);
+            remedy = status
+                .Problems.FirstOrDefault(problem =>
+                    problem.Name == kind && $"{problem.Detail} {problem.Remedy}".Contains(text, StringComparison.Ordinal)
+                )
+                ?.Remedy;
+            return remedy is not null;
+        });
+        return remedy!;
+    }
 }

@@ -12,7 +12,7 @@ namespace Actors.Scheduling.Tests;
 
 /// <summary>Three nodes with one schedule, without silos: their registers are in memory, and each has a clock that only a test
 /// moves.</summary>
-internal sealed class ScheduledNodes : IAsyncDisposable
+internal sealed class ScheduledNodes(string name = ScheduledNodes.Schedule) : IAsyncDisposable
 {
     public const string Schedule = "report";
 
@@ -24,7 +24,7 @@ internal sealed class ScheduledNodes : IAsyncDisposable
     private readonly MemoryRegisters _registers = new();
     private readonly Dictionary<string, IHost> _hosts = [];
 
-    public Dictionary<string, FakeTimeProvider> Clocks { get; } = Names.ToDictionary(name => name, _ => new FakeTimeProvider(Start));
+    public Dictionary<string, FakeTimeProvider> Clocks { get; } = Names.ToDictionary(node => node, _ => new FakeTimeProvider(Start));
 
     public Dictionary<string, MemoryRegisters> Registers { get; } = [];
 
@@ -63,7 +63,7 @@ internal sealed class ScheduledNodes : IAsyncDisposable
             builder.Services.AddSingleton<IClockNodes>(new Nodes(node, this));
             builder.Services.AddKeyedSingleton<TimeProvider>(ScheduleStore.Clock, Clocks[node]);
             builder.Services.AddSingleton(this).AddSingleton(new Place(node));
-            builder.Services.AddSchedule<Job>(Schedule, expression, options =>
+            builder.Services.AddSchedule<Job>(name, expression, options =>
             {
                 // Time moves in great steps, and no attempt is to lose its lock.
                 options.Lease = TimeSpan.FromHours(12);
@@ -128,7 +128,7 @@ internal sealed class ScheduledNodes : IAsyncDisposable
     public Task UntilStoredAsync(string what, Predicate<Protocol.Scheduling.Schedule> holds) => Eventually.IsAsync(what, async () =>
         {
             var store = StoreOf(_hosts.Keys.First());
-            return (await store.ReadAsync(TestContext.Current.CancellationToken)).Find(Schedule) is { } schedule && holds(schedule);
+            return (await store.ReadAsync(TestContext.Current.CancellationToken)).Find(name) is { } schedule && holds(schedule);
         });
 
     public async ValueTask DisposeAsync()

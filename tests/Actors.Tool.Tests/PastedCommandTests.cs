@@ -26,6 +26,15 @@ public sealed class PastedCommandTests : DataTests
         Assert.Equal(words, await Pasted.ArgumentsAsync($"actors {ShellText.Join(words)}", "actors ", shell));
     }
 
+    [Fact]
+    public async Task A_message_that_follows_a_command_is_no_part_of_it()
+    {
+        string[] messages = ["n1 is down.", "To replace n2: actors replace n2", "n3 is down.", "Retry."];
+        var joined = messages.Aggregate(ShellText.Append);
+        Assert.Equal(["replace", "n2"], await Pasted.ArgumentsAsync(joined, "actors "));
+        Assert.Equal(2, joined.Split('\n').Length);
+    }
+
     [Theory]
     [MemberData(nameof(Keys))]
     public async Task The_status_has_the_command_of_a_remedy_in_one_line(int odd)

@@ -17,7 +17,9 @@ public sealed class RecoverTests : FakeNodeTests
         }
         const string missing = "The backup lacks any data that only n2, n3 had.";
 
-        Assert.Equal(0, await Tool.RunAsync("recover", $"{data}.first", "--from", data, "--accept-data-loss"));
+        var first = data + string.Concat(Pasted.OddKeys.Take(5));
+        Assert.Equal(0, await Tool.RunAsync("recover", first, "--from", data, "--accept-data-loss"));
+        Assert.Equal(["restore", first], await Pasted.ArgumentsAsync(Tool.Output, "actors restore"));
         Assert.EndsWith($"\nincomplete: {missing}\n", Tool.Output, StringComparison.Ordinal);
         var (code, json) = await Tool.RunJsonAsync("recover", $"{data}.second", "--from", data, "--accept-data-loss");
         Assert.Equal((0, missing), (code, json.GetProperty("missing")[0].GetString()));

@@ -51,7 +51,8 @@ public sealed class TableStoryTests(PostgresServer server) : IAsyncLifetime
         await _database.QueryAsync("update items_feed set owner = 'production/1'");
         await using (var stranger = await DeployAsync())
         {
-            await stranger.HasProblemAsync("feed-foreign", "actors feed adopt items");
+            var foreign = await stranger.HasProblemAsync("feed-foreign", "actors feed adopt");
+            Assert.Equal(["feed", "adopt", "items"], await Pasted.ArgumentsAsync(foreign, "actors "));
             Assert.Equal("b=2", await RowsAsync());
             await SetAsync(stranger, "c=3");
             await stranger.Feeds().AdoptAsync(Feed, Token);

@@ -23,7 +23,10 @@ public sealed class ReplacementTests
         await using var nodes = await BareNodes.StartAsync();
         Assert.Equal("shipped", await DecideAsync(nodes["n1"], Outcome, "shipped"));
         await LoseAsync(nodes, "n3");
-        Assert.Contains("actors replace n3 --node 127.0.0.1:", nodes["n3"].NotVotingReason);
+        Assert.Equal(
+            ["replace", "n3", "--node", $"{nodes.AddressOf("n3")}"],
+            await Pasted.ArgumentsAsync(nodes["n3"].NotVotingReason!, "actors replace")
+        );
 
         await ReplaceAsync(nodes, "n1", "n3");
 

@@ -18,9 +18,22 @@ public sealed class NewcomersTests
             && found.Remedy.Contains($"actors add n4={nodes.AddressOf(name)}", StringComparison.Ordinal)
         );
 
+        await Eventually.IsAsync(() => nodes[name].WaitsBecause is not null);
+        var offered = await Pasted.ArgumentsAsync(nodes[name].WaitsBecause!, "actors add");
+        Assert.Equal(["add", $"n4={nodes.AddressOf(name)}", "--node", $"{nodes.AddressOf("n1")}"], offered);
+
         await ChangeSteps.UntilAcceptedAsync(() => n1.Changes.AddAsync(name, $"{nodes.AddressOf(name)}"));
         await joining;
         Assert.Empty(await n1.Newcomers.FindProblemsAsync(Token));
+    }
+
+    [Theory, InlineData("db-3:7100"), InlineData("[::1]:7100")]
+    public async Task The_command_that_adds_a_node_can_be_pasted(string address)
+    {
+        var newcomers = new Newcomers(_ => false, new FakeTimeProvider());
+        newcomers.Note("N_4.a-b", address);
+        var remedy = Assert.Single(await newcomers.FindProblemsAsync(Token)).Remedy;
+        Assert.Equal(["add", $"N_4.a-b={address}"], await Pasted.ArgumentsAsync(remedy, "actors "));
     }
 
     [Fact]

@@ -71,6 +71,20 @@ public sealed class OutageTests
     }
 
     [Theory]
+    [InlineData("vvs", "n3", "replace n3")]
+    [InlineData("vvd", "n3", "replace n3")]
+    [InlineData("vvvee", "n4", "replace n4 --others-may-be-down")]
+    [InlineData("ved", "the cluster", "recover FILE --from DATA_OF_n1 --from DATA_OF_n3 --accept-data-loss")]
+    [InlineData("eee", "the cluster", "restore BACKUP")]
+    [InlineData("vvvv", "4 nodes with 3 acceptors", "acceptors 5")]
+    [InlineData("v", "n1", "move DATA-DIRECTORY")]
+    public async Task The_command_of_the_advice_can_be_pasted(string nodes, string subject, string words)
+    {
+        var remedy = StatusOf(nodes, acceptors: nodes == "vvvv" ? 3 : null).Problems.First(problem => problem.Subject == subject).Remedy;
+        Assert.Equal(words.Split(' '), await Pasted.ArgumentsAsync(ShellText.Split(remedy).Command!, "actors "));
+    }
+
+    [Theory]
     [InlineData("Node 'n3' does not vote: ", 'e', "The node has another store than the one that the cluster has registered.")]
     [InlineData("n3: ", 'o', "The node's store is from before its last start, or a copy of the node runs elsewhere.")]
     [InlineData("n3: ", 'd', "A checksum fails.")]
@@ -111,14 +125,15 @@ public sealed class OutageTests
             ProblemOrder.WithCausesFirst(ProblemReport.Of([.. others, .. StatusOf(nodes).Problems]).ToList()).Problems;
     }
 
-    private static ClusterStatus StatusOf(string nodes, NodeDetails? ofFirst = null)
+    private static ClusterStatus StatusOf(string nodes, NodeDetails? ofFirst = null, int? acceptors = null)
     {
         var statuses = nodes.Select((state, index) => Answer($"n{index + 1}", state)).ToList();
         statuses[0] = statuses[0] with { Details = ofFirst ?? statuses[0].Details };
         var views = statuses.Zip(nodes, (node, state) =>
             new NodeView(node.Node, node.Answers, node.Problem, 1, Guid.Empty) { DiskAlmostFull = state == 'f' ? "It is full." : null }
         );
-        return StatusView.Of("c", new ClusterLayout(statuses.Select(node => node.Node), nodes.Length), [.. views], statuses, []);
+        var layout = new ClusterLayout(statuses.Select(node => node.Node), acceptors ?? nodes.Length);
+        return StatusView.Of("c", layout, [.. views], statuses, []);
     }
 
     private static MembershipNodeStatus Answer(string node, char state)

@@ -95,6 +95,24 @@ public sealed class FollowerTests : IDisposable
     }
 
     [Fact]
+    public async Task The_commands_for_a_directory_with_an_odd_name_can_be_pasted()
+    {
+        var directory = Directory.CreateDirectory(Path.Combine(_directory.Path, string.Concat(Pasted.OddKeys.Take(5)))).FullName;
+        _node.Pass(TimeSpan.FromDays(-365));
+        var earlier = await _node.WriteAsync(directory, 2);
+        _node.Pass(TimeSpan.FromDays(365));
+        await _node.WriteAsync(directory, 1);
+        await _node.FollowAsync(directory, Increment, 3, keep: TimeSpan.FromDays(7));
+        var tool = new ToolLine();
+
+        Assert.Equal(1, await tool.RunAsync("usage", "--backup", directory, "--timeline", "0123456789ab"));
+        Assert.Equal(0, await tool.RunAsync(await Pasted.ArgumentsAsync(tool.Error, "actors backup list")));
+        Assert.Equal(0, await tool.RunAsync(await Pasted.ArgumentsAsync(tool.Error, "actors backup delete")));
+
+        Assert.False(Directory.Exists(earlier.Path));
+    }
+
+    [Fact]
     public async Task An_outage_or_a_clock_a_year_ahead_deletes_nothing_and_what_stays_is_listed_with_its_command()
     {
         _node.Pass(TimeSpan.FromDays(-365));

@@ -137,7 +137,8 @@ public sealed class MoveTests : FakeNodeTests, IDisposable
         }
         Accept();
         Node.Status = ClusterNodesTests.StatusOf(Node) with { ClusterId = "default" };
-        await ExpectAsync(1, $"--cluster-id {ShellText.Quote("my shop")}");
+        await ExpectAsync(1);
+        Assert.Equal(["--cluster-id", "my shop"], await Pasted.ArgumentsAsync(Tool.Error, "--cluster-id "));
         await ExpectAsync(1, "'default'", "--new-cluster-id", "other");
         Assert.Empty(_backups);
         Assert.False(File.Exists(Mark));

@@ -101,6 +101,17 @@ public sealed partial class StoredDataTests
         Assert.Equal(0, (await shop.Get<IGrainStates>().CountAsync($"trolley/{type}", End)).States);
     }
 
+    [Fact]
+    public async Task The_option_for_a_state_that_is_named_after_its_class_can_be_pasted()
+    {
+        var state = $"{string.Concat(Pasted.OddKeys.Take(3))} *.LugeGrain`1[[{Pasted.OddKeys[3]}]]";
+        await shop.Operator.ChangeStateAsync(new(new(GrainId.Create("luge", "a"), state), "{}"u8.ToArray(), null), End);
+
+        var refusal = Assert.Single((await RenameAsync(new("luge", "trolley"))).SelectMany(step => step.Refused ?? []));
+
+        Assert.Equal(["--state", $"{state}=NEW"], await Pasted.ArgumentsAsync(refusal, "--state "));
+    }
+
     [Theory]
     [InlineData("box", "crate", "box`1[[int]]/a/b", "crate`1[[int]]/a/b")]
     [InlineData("box`1", "crate", "box`1[[int]]/a", "crate`1[[int]]/a")]
@@ -154,6 +165,8 @@ public sealed partial class StoredDataTests
             found.Select(each => $"{each.Subject}: {each.Detail.Split("which has ")[1]}").Order(StringComparer.Ordinal)
         );
         Assert.All(found, each => Assert.True(ProblemNames.IsNotice(each.Kind)));
+        foreach (var each in found)
+            Assert.Equal(["state", "rename", each.Subject, "NEW-TYPE"], await Pasted.ArgumentsAsync(each.Remedy, "actors "));
         time.Advance(TimeSpan.FromMinutes(15));
         Assert.Equal(Enumerable.Repeat(ProblemNames.DataStranded, 5), (await FindAsync()).Select(each => each.Kind));
 
@@ -179,7 +192,6 @@ public sealed partial class StoredDataTests
         Finding? found = null;
         await Eventually.IsAsync("it is listed", async () => (found = await FindAsync()) is not null);
         Assert.Equal(ProblemNames.ClassMissing, found!.Kind);
-        Assert.EndsWith($": actors state rename {ShellText.Quote(found.Subject)} NEW-TYPE", found.Remedy, StringComparison.Ordinal);
         Assert.True(time.GetUtcNow() - found.Since >= TimeSpan.FromSeconds(20));
         await RenameAsync(new("pram", "trolley"));
         Assert.Equal("tea", (await Trolley("pram").GetAsync()).Note);
