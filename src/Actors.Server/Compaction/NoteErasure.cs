@@ -60,7 +60,7 @@ internal sealed class NoteErasure(IServiceProvider services, [OwnClock] TimeProv
     private static string NameOf(string reader) =>
         reader.Split('/', 2) switch
         {
-            ["backup", _] => "the follower of a continuous backup ('actors backup --follow')",
+            ["backup", _] => "the follower of a continuous backup (option --follow of 'actors backup')",
             ["feed", var feed] => $"the feed '{feed}'",
             _ => reader,
         };

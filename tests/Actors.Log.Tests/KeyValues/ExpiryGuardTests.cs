@@ -17,7 +17,7 @@ public sealed class ExpiryGuardTests
     [Theory(Timeout = Hang.AfterMs)]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_guard_wakes_for_an_item_that_expires_and_brings_no_rules_itself(bool isPascalCase)
+    public async Task A_guard_wakes_for_an_item_that_expires_and_writes_nothing_before(bool isPascalCase)
     {
         var options = Maps.Options with { Json = isPascalCase ? new JsonSerializerOptions() : JsonSerializerOptions.Web };
         var guard = new ExpiryGuard(new(_registers, "kv", ExpiringMap.Of("kv", options)!.ToOptions(), TimeProvider.System, null));
@@ -26,9 +26,10 @@ public sealed class ExpiryGuardTests
         await using (var map = new KeyValueMap(_registers, options: options))
         {
             await map.SetAsync("stays", [1], cancellationToken: Token);
+            var decided = _registers.Decided.Count;
             woken = guard.WaitForItemAsync(await guard.ExpireAllAsync(Token), stop.Token);
             await map.SetAsync("stays", [2], cancellationToken: Token);
-            Assert.Equal((false, 2), (woken.IsCompleted, _registers.Decided.Count));
+            Assert.Equal((false, decided + 1), (woken.IsCompleted, _registers.Decided.Count));
             await map.TransactAsync(t => t.Set("goes", [1], expiresAfter: Second), cancellationToken: Token);
         }
         await woken;

@@ -27,7 +27,7 @@ public sealed class KeyValueMapTests
         Assert.Null(await map.GetAsync("k", Token));
         Assert.Equal(new KeyValueResult(true, null, false), await map.RemoveAsync("k", cancellationToken: Token));
         // A version is never given again, not to an item that was removed and made anew either.
-        Assert.Equal(new KeyValueResult(true, 3, false), await map.SetAsync("k", [1], cancellationToken: Token));
+        Assert.Equal(new KeyValueResult(true, 4, false), await map.SetAsync("k", [1], cancellationToken: Token));
     }
 
     [Fact]

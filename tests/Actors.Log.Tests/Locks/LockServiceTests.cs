@@ -72,7 +72,7 @@ public sealed class LockServiceTests
     public async Task A_caller_that_is_cancelled_while_it_is_granted_the_lock_gives_it_back()
     {
         await using var locks = new LockService(_registers, options: new LockOptions { Lease = LockOptions.LeaseMax });
-        Assert.Null(await locks.Leases.FindAsync("lock", Token));
+        await BeginLogAsync(locks);
         var open = new TaskCompletionSource();
         _registers.Fault = RegisterFaults.DelayUntil(open.Task).OfProposals();
         using var impatience = new CancellationTokenSource();
@@ -89,13 +89,15 @@ public sealed class LockServiceTests
     {
         var machine = new Machines.StateMachineOptions { Log = new() { Timeout = TimeSpan.FromSeconds(1) } };
         await using var locks = new LockService(_registers, options: new LockOptions { Lease = LockOptions.LeaseMax, Machine = machine });
+        await BeginLogAsync(locks);
+        var decided = _registers.Decided.Count;
         _registers.Fault = RegisterFaults.NoQuorum.OfProposals();
         await Assert.ThrowsAsync<NoQuorumException>(() => locks.TryAcquireAsync("lock", cancellationToken: Token));
         // All that the process has sent before these calls has failed by now.
         for (var i = 0; i < 2; i++)
             await Assert.ThrowsAsync<UnknownOutcomeException>(() => locks.Leases.ReleaseAsync("other", 0, Token));
         _registers.Fault = null;
-        await Eventually.IsAsync(() => _registers.Decided.Count > 0);
+        await Eventually.IsAsync(() => _registers.Decided.Count > decided);
         await Eventually.IsAsync("the lock is free", async () => await locks.Leases.FindAsync("lock", Token) is null);
     }
 
@@ -103,7 +105,7 @@ public sealed class LockServiceTests
     public async Task A_service_that_is_disposed_after_a_cancelled_attempt_gives_the_lock_back()
     {
         var locks = new LockService(_registers, options: new LockOptions { Lease = LockOptions.LeaseMax });
-        await locks.Leases.FindAsync("lock", Token);
+        await BeginLogAsync(locks);
         var open = new TaskCompletionSource();
         _registers.Fault = RegisterFaults.DelayUntil(open.Task).OfProposals();
         using var impatience = new CancellationTokenSource();
@@ -205,6 +207,9 @@ public sealed class LockServiceTests
         await using var locks = new LockService(_registers);
         await Assert.ThrowsAsync<ArgumentOutOfRangeException>(() => locks.TryAcquireAsync("lock", TimeSpan.FromSeconds(-2), Token));
     }
+
+    /// <summary>The first command of a log waits for its rules, and is not sent if those fail.</summary>
+    private static Task BeginLogAsync(LockService locks) => locks.Leases.ReleaseAsync("other", 0, Token);
 
     private static async Task<LockHold?> NextAsync(IAsyncEnumerator<LockHold?> seen)
     {

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Actors.Log.Locks;
 using Actors.Log.Locks.Leases;
+using Actors.Protocol.Log;
 
 namespace Actors.Log.Tests;
 
@@ -84,6 +85,7 @@ public sealed class LockTurnsTests
         return
         [
             .. silo.Entries("locks")
+                .Where(entry => VersionStep.Decode(entry.Span) is null)
                 .Select(entry => JsonSerializer.Deserialize<LockCommand>(entry.Span, JsonSerializerOptions.Web)!.Action),
         ];
     }

@@ -20,7 +20,7 @@ public sealed class RestoreMarkTests
     {
         await using var locks = new LockService(_registers);
         var before = await locks.Leases.AcquireAsync("job", "anna", TimeSpan.FromHours(1), Token);
-        Mark("locks", 1);
+        Mark("locks", await new LogSlots(_registers, "locks").FindEndAsync(0, Token));
         Assert.Null(await locks.Leases.FindAsync("job", Token));
         Assert.Equal(LockOutcome.Lost, (await locks.Leases.RenewAsync("job", before.Grant!.Token, TimeSpan.FromHours(1), Token)).Outcome);
         var after = await locks.Leases.AcquireAsync("job", "bert", TimeSpan.FromHours(1), Token);

@@ -1,6 +1,7 @@
 using Actors.Log;
 using Actors.Log.Machines;
 using Actors.Protocol.Activations;
+using Actors.Protocol.Log;
 using Actors.Server.GrainDirectory;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -25,9 +26,9 @@ public sealed class DirectoryMachineTests
         Assert.Equal(entry, (await machine.QueryAsync(TestContext.Current.CancellationToken)).Grains[command.Grain!]);
     }
 
-    /// <summary>During an upgrade, silos of the version before apply the same commands.</summary>
+    /// <summary>0.9 writes commands by the first rules into a new log, and knows exactly three versions.</summary>
     [Fact(Timeout = Hang.AfterMs)]
-    public async Task It_follows_the_rules_of_earlier_silos_until_there_are_none()
+    public async Task It_replays_the_first_rules_and_takes_the_latest_before_its_first_command()
     {
         var (registers, token) = (new MemoryRegisters(), TestContext.Current.CancellationToken);
         var (first, second) = (New("127.0.0.1:11111@1"), New("127.0.0.1:11112@1"));
@@ -43,11 +44,9 @@ public sealed class DirectoryMachineTests
             Assert.Equal([null, null], await earlier.ExecuteAsync([first, second], token));
         await using var machine = new DirectoryMachine(registers, "directory", MachineQuota.Default, NullLoggerFactory.Instance);
         Assert.Equal(second.Entry, (await machine.QueryAsync(token)).Grains["g"]);
-        DirectoryEntry? kept = null;
-        await Eventually.IsAsync("one of the two stays", async () =>
-            (kept = await machine.ExecuteAsync(first, token) ?? await machine.ExecuteAsync(second, token)) is not null
-        );
-        Assert.Equal(kept, (await machine.QueryAsync(token)).Grains["g"]);
+        Assert.Equal(second.Entry, await machine.ExecuteAsync(first, token));
+        var steps = registers.Decided.Values.SelectMany(slot => SlotBatch.Decode(slot.Value).Entries);
+        Assert.Contains(steps, entry => VersionStep.Decode(entry.Payload.Span) is { Kind: VersionStepKind.Take, Version: 3 });
 
         static DirectoryCommand New(string silo) => new("g", new DirectoryEntry(silo, Guid.Empty, 1), TimeSpan.FromSeconds(10));
     }

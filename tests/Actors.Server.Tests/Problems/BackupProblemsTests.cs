@@ -70,6 +70,11 @@ public sealed class BackupProblemsTests
                     .Select(found => (found.Name, found.IsNotice))
                     .SequenceEqual(problem is { } one ? [one] : [])
             );
+            if (problem is var (name, isMissing))
+                Assert.Equal(
+                    isMissing ? ["backup", "DIRECTORY", "--follow"] : ["backup", "expect", "TIME"],
+                    await Pasted.ArgumentsAsync(status.Problems.Single(found => found.Name == name).Remedy.Split("run:")[1], "actors ")
+                );
             return status.LastBackup;
         }
     }
