@@ -24,16 +24,15 @@ public sealed class MapReadsTests
         using var stop = new CancellationTokenSource();
         var watch = MapReads.WatchAsync(context, map, "quiet/", time, stop.Token);
 
-        // It is the first watch of the map, whose later rules have taken version 2.
-        Assert.Equal(":\nretry: 1000\nid: 2\n\n", await NextAsync());
+        Assert.Equal(":\nretry: 1000\nid: 1\n\n", await NextAsync());
         await map.TransactAsync(t => t.Set("quiet/a", []).Set("quiet/b", []), cancellationToken: Token);
-        Assert.Matches("^data: .*quiet/a.*\n\nid: 4\ndata: .*quiet/b.*\n\n$", await NextAsync());
+        Assert.Matches("^data: .*quiet/a.*\n\nid: 3\ndata: .*quiet/b.*\n\n$", await NextAsync());
         await map.SetAsync("other", [], cancellationToken: Token);
         await Eventually.IsAsync("a heartbeat has the present version", () =>
         {
             time.Advance(TimeSpan.FromSeconds(15));
             var signs = body.Reader.TryRead(out var read) ? Take(read) : "";
-            return Task.FromResult(signs.EndsWith(":\nretry: 1000\nid: 5\n\n", StringComparison.Ordinal));
+            return Task.FromResult(signs.EndsWith(":\nretry: 1000\nid: 4\n\n", StringComparison.Ordinal));
         });
         await stop.CancelAsync();
         await watch;

@@ -107,7 +107,8 @@ public sealed class FollowerTests : IDisposable
 
         Assert.Equal(1, await tool.RunAsync("usage", "--backup", directory, "--timeline", "0123456789ab"));
         Assert.Equal(0, await tool.RunAsync(await Pasted.ArgumentsAsync(tool.Error, "actors backup list")));
-        Assert.Equal(0, await tool.RunAsync(await Pasted.ArgumentsAsync(tool.Error, "actors backup delete")));
+        var kept = tool.Error.Split('\n').Single(line => line.Contains($"{earlier.Name} stays", StringComparison.Ordinal));
+        Assert.Equal(0, await tool.RunAsync(await Pasted.ArgumentsAsync(kept, "actors backup delete")));
 
         Assert.False(Directory.Exists(earlier.Path));
     }
