@@ -24,7 +24,7 @@ internal sealed partial record Platform(OSPlatform? System, Architecture Process
     public string Advice =>
         System == OSPlatform.Windows && Processor != Architecture.X64
             ? "On Windows RocksDB has a library for x64 only, which Windows on Arm emulates. Install .NET for x64 and start the program "
-                + "with the option --arch x64 of 'dotnet run', or publish it as self-contained for the runtime win-x64."
+                + "with the option --arch x64 of 'dotnet run', or publish it with the options -r win-x64 and --self-contained."
         : System is null || Processor is not (Architecture.X64 or Architecture.Arm64)
             ? "RocksDB has libraries only for Linux and macOS on x64 and arm64, and for Windows on x64. Run the node on one of these."
         : Glibc is not null && Glibc < GlibcLeast

@@ -124,19 +124,22 @@ internal sealed class LockKeeper(LockMachine machine, Func<HeldLock, Task<LockAn
                 (changed, askedAt) = (group.Changed.Task, group.AskedAt);
             }
             await PauseAsync(askedAt, group.Lease, changed).ConfigureAwait(false);
+            if (changed.IsCompletedSuccessfully)
+                continue;
+            HeldLock[] held;
+            lock (_lock)
+            {
+                held = [.. group.Locks.Where(each => !each.Lost.IsCancellationRequested)];
+                askedAt = group.AskedAt = time.GetTimestamp();
+            }
             // If the outcome is unknown, the last known renewal counts. The next attempt comes before its lease ends.
             // The caller may hold the lock. A thread of the pool runs its own tasks first, while a yield queues behind the application.
-            if (!changed.IsCompletedSuccessfully)
-                await Task.Run(() => RenewAsync(group)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Run(() => RenewAsync(group, held, askedAt)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
-    private async Task RenewAsync(Group group)
+    private async Task RenewAsync(Group group, HeldLock[] held, long askedAt)
     {
-        HeldLock[] held;
-        long askedAt;
-        lock (_lock)
-            (held, askedAt) = ([.. group.Locks.Where(each => !each.Lost.IsCancellationRequested)], group.AskedAt = time.GetTimestamp());
         var tokens = Array.ConvertAll(held, each => new LockToken(each.Name, each.Token));
         var renewal = new GroupRenewal(group.Id, group.Lease, tokens);
         if (held is [] || !await SendAsync(renewal).ConfigureAwait(false))
