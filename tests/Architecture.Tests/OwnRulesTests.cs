@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Architecture.Tests;
 
-/// <summary>A node that is down cannot object to new rules of a machine. So ours have only rules that every node of the format knows.</summary>
+/// <summary>A node that is down cannot object to new rules of a machine. So ours have only rules that all nodes know.</summary>
 public sealed partial class OwnRulesTests
 {
     private static readonly string Sources = Path.Combine(Repository.Root, "src");

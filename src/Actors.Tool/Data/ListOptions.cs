@@ -87,7 +87,8 @@ internal sealed class ListOptions
         }
         finally
         {
-            var rest = (last?.Next is { } next ? $",\"next\":{terminal.JsonOf(next)}" : "") + (nameless > 0 ? $",\"nameless\":{nameless}" : "");
+            var rest =
+                (last?.Next is { } next ? $",\"next\":{terminal.JsonOf(next)}" : "") + (nameless > 0 ? $",\"nameless\":{nameless}" : "");
             if (last is not null)
                 output.WriteLine($"\n]{rest}}}");
         }

@@ -89,7 +89,8 @@ internal sealed class StateLines(Action<ReadOnlySpan<byte>> write, bool isPlain 
             json.WritePropertyName("value"u8);
             json.WriteRawValue(_value.WrittenSpan, skipInputValidation: true);
         }
-        if (bytes.IsEmpty || _value.WrittenCount != bytes.Length || RoundedNumbers.WouldRound(bytes) || (isEscaped && !Ascii.IsValid(bytes)))
+        var isChanged = _value.WrittenCount != bytes.Length || (isEscaped && !Ascii.IsValid(bytes));
+        if (bytes.IsEmpty || isChanged || RoundedNumbers.WouldRound(bytes))
             json.WriteBase64String("valueBase64"u8, bytes);
     }
 

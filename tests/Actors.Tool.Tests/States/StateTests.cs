@@ -161,7 +161,8 @@ public sealed class StateTests : DataTests
     {
         var encoding = Encoding.GetEncoding(name);
         var text = $"// corrected\n{Indented}".Replace("{}", "{},").ReplaceLineEndings("\r\n");
-        foreach (var (grain, mark) in new[] { ("cart/ada", encoding.GetPreamble()), ("cart/new", name == "utf-8" ? [] : encoding.GetPreamble()) })
+        var least = name == "utf-8" ? [] : encoding.GetPreamble();
+        foreach (var (grain, mark) in new[] { ("cart/ada", encoding.GetPreamble()), ("cart/new", least) })
         {
             await File.WriteAllBytesAsync(PathOf("cart"), [.. mark, .. encoding.GetBytes(text)]);
             await ExpectAsync(0, $"state set {grain} {PathOf("cart")}");
