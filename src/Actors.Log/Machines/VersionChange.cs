@@ -58,7 +58,7 @@ internal sealed class VersionChange(LogDriver driver, Func<MachineVersion> prese
     public async Task<bool> TryBringAsync(int version, CancellationToken cancellationToken)
     {
         while (present().Present < version)
-            if ( !await AskOnceAsync().WaitAsync(cancellationToken).ConfigureAwait(false))
+            if (!await AskOnceAsync().WaitAsync(cancellationToken).ConfigureAwait(false))
                 return present().Present >= version;
         return true;
     }

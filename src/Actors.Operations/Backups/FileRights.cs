@@ -3,8 +3,7 @@ namespace Actors.Operations;
 /// <summary>Tells backups that belong to another user from backups that are damaged.</summary>
 internal static class FileRights
 {
-    private const string Remedy =
-        "Give the files with chown to the user that makes the backups, and run the command again as that user.";
+    private const string Remedy = "Give the files with chown to the user that makes the backups, and run the command again as that user.";
 
     public static bool AreMissing(Exception exception) =>
         exception is UnauthorizedAccessException or { InnerException: UnauthorizedAccessException };

@@ -52,7 +52,7 @@ public sealed class KeyValueWatchTests
         var all = new List<KeyValueChange>();
         await using (var map = Map())
         {
-                var watch = map.WatchAsync(cancellationToken: Token).UntilAsync(change => change.Key == "end");
+            var watch = map.WatchAsync(cancellationToken: Token).UntilAsync(change => change.Key == "end");
             await map.ListPageAsync(cancellationToken: Token);
             for (var i = 0; i < 60; i++)
                 if (i % 5 == 4)
