@@ -31,6 +31,8 @@ public sealed class HeirWorldTests
                 "nodes removed",
                 "nodes replaced",
                 "sources during their start",
+                "steps that wait for an heir",
+                "steps while a node is down",
                 "stores dropped",
             },
             happened

@@ -11,6 +11,8 @@ internal sealed partial class HeirNode
 
     private StoreIds Ids => new(Kinds.ToDictionary(kind => kind, kind => _disks[kind].Id));
 
+    private ClusterConfiguration Serving => ClusterConfiguration.First.In(world.IsEarlier ? FormatRange.V3 : FormatRange.V16);
+
     private bool MayBeSource =>
         _engine is { } engine
         && Clustering.Succession is { } succession
@@ -47,6 +49,7 @@ internal sealed partial class HeirNode
         HasVoted = (true, HasVoted.Registers || WantsRegisters);
         Tell("votes");
         Begin(InheritShares());
+        Begin(StepToPresentFormat());
         if (WantsRegisters)
             Begin(CleanUp());
 
@@ -73,7 +76,8 @@ internal sealed partial class HeirNode
                     step = engine.OnRemembered();
                     break;
                 case StartStep.Decide decide:
-                    if (world.TryCall(this, StoreIds.Clustering, decide.Key, decide.Proposal, out var winner))
+                    var own = decide.Key == NodeKeys.Configuration(1) ? Serving.Proposal : decide.Proposal;
+                    if (world.TryCall(this, StoreIds.Clustering, decide.Key, own, out var winner))
                         step = engine.OnDecided(winner!);
                     break;
                 case StartStep.Read read:
@@ -98,6 +102,25 @@ internal sealed partial class HeirNode
                     world.Report("Start", $"{Name}: {step}");
                     yield break;
             }
+        }
+    }
+
+    /// <summary>Has a majority decide the present format, once each heir has declared that it has inherited.</summary>
+    private IEnumerable<bool> StepToPresentFormat()
+    {
+        while (world.MustStep(Present))
+        {
+            var (present, proofs) = (Present, new List<Proposal?>());
+            foreach (var step in Read(present.ProofsOf(present.HeirsOf(Clustering.Layout)).Select(proof => proof.Key), proofs))
+                yield return step;
+            if (proofs.Contains(null) && !world.Makes(HeirSabotage.StepUnsettled))
+                world.Count("steps that wait for an heir");
+            else if (present.Epoch == world.Latest.Epoch && world.TryDecide(this, present.In(FormatRange.V16)))
+            {
+                Tell($"steps to format {FormatRange.V16}: epoch {world.Latest.Epoch}");
+                world.Count(world.Members.All(node => node.Up) ? "steps with all nodes" : "steps while a node is down");
+            }
+            yield return true;
         }
     }
 

@@ -70,7 +70,7 @@ internal sealed class HeirOperator(HeirWorld world, SeededRandom random)
 
     /// <summary>Whether nothing is left to mend.</summary>
     public bool IsDone() =>
-        Weak.Count == 0 && NextStep() is null && world.Members.All(member => member.HasInherited && member.Present.Epoch == Latest.Epoch);
+        Weak.Count == 0 && !world.MustStep(Latest) && NextStep() is null && world.Members.All(member => member.HasInherited && member.Present.Epoch == Latest.Epoch);
 
     private bool IsWeak(HeirNode node) =>
         node == _lost || !node.HasVoted.Clustering || (UsesRegisters && !(node.WantsRegisters && node.HasVoted.Registers));
@@ -91,7 +91,8 @@ internal sealed class HeirOperator(HeirWorld world, SeededRandom random)
     }
 
     private ClusterConfiguration? NextStep() =>
-        Latest.Members is { Remaining: { } remaining } members ? Latest.With(members, remaining)
+        world.MustStep(Latest) ? null
+        : Latest.Members is { Remaining: { } remaining } members ? Latest.With(members, remaining)
         : Latest.Members?.PlannedZones is not null ? Latest.NextZone()
         : Latest.Format < FormatRange.V10 ? Latest.In(FormatRange.V10)
         : null;
@@ -109,7 +110,7 @@ internal sealed class HeirOperator(HeirWorld world, SeededRandom random)
 
     private void Change(HeirNode driver, bool isOneWeak)
     {
-        if (NextStep() is not null || !IsSettled(driver))
+        if (world.MustStep(Latest) || NextStep() is not null || !IsSettled(driver))
             return;
         if (!world.IsEarlier && random.Chance(0.5) && KindsOfVoters().ProblemOfOthers([]) is not null)
             return;

@@ -26,6 +26,9 @@ internal sealed record HeirSabotage(string Name, string Checker)
     /// <summary>Give an heir pages only after the start.</summary>
     public static readonly HeirSabotage SourceAfterStart = new("source-after-start", "Progress");
 
+    /// <summary>Step to the present format although an heir has not finished.</summary>
+    public static readonly HeirSabotage StepUnsettled = new("step-unsettled", "Agreement");
+
     public static readonly IReadOnlyList<HeirSabotage> All =
     [
         AcceptAnyStores,
@@ -35,6 +38,7 @@ internal sealed record HeirSabotage(string Name, string Checker)
         RefuseEveryLateStore,
         InheritAfterStart,
         SourceAfterStart,
+        StepUnsettled,
     ];
 
     /// <summary>The first world in which the mistake is caught; null if it is not. Its seed is the number of worlds needed.</summary>

@@ -7,9 +7,9 @@ using Actors.Simulation.Worlds;
 namespace Actors.Simulation.Heirs;
 
 /// <summary>
-/// Nodes with one or two kinds of stores, which crash and prove their starts while the cluster changes. A world may begin with 0.5, whose
-/// changes compare no kinds. No register gets two values or reads as undecided again; nothing is settled or deleted before each kind is
-/// inherited; and after the healing all nodes vote.
+/// Nodes with one or two kinds of stores, which crash and prove their starts while the cluster changes. In some worlds 0.5, whose changes
+/// compare no kinds, writes the stores first. Then all nodes stop, and today's nodes step to the present format. No register gets two
+/// values or reads as undecided again; nothing is settled or deleted before each kind is inherited; and after the healing all nodes vote.
 /// </summary>
 /// <remarks>A call is one step, whose messages may be lost. Late messages, marks of stores and a power loss during a start are
 /// left to <see cref="World"/>.</remarks>
@@ -76,6 +76,9 @@ internal sealed class HeirWorld
     }
 
     public bool Makes(HeirSabotage mistake) => _sabotage == mistake;
+
+    /// <summary>Whether the nodes serve nothing in a configuration, because an earlier release has left it.</summary>
+    public bool MustStep(ClusterConfiguration configuration) => !IsEarlier && configuration.Format < FormatRange.V16;
 
     public HeirNode Find(string name) => Nodes.First(node => node.Name == name);
 
@@ -197,16 +200,16 @@ internal sealed class HeirWorld
     private void Act(HeirNode node)
     {
         var drawn = Random.Next(1_000);
-        if (drawn < 30 && Latest.Epoch > 0)
-            _operator.Act();
-        else if (drawn is 30)
+        if (drawn is 30 || _step == _upgradeAt)
             foreach (var each in Nodes)
                 each.Stop();
+        else if (drawn < 30 && Latest.Epoch > 0)
+            _operator.Act();
         else if (!node.Up && drawn < 100 && Runs(node))
             node.Start();
         else if (node.Up && drawn < 38)
             node.Stop();
-        else if (node.Up && drawn < 150)
+        else if (node.Up && drawn < 150 && !MustStep(node.Present))
             Use(node, NewKey(), NewProposal());
         else if (node.Up)
             Work(node);
