@@ -19,7 +19,7 @@ public sealed class SchedulingTests
         }
         Assert.Equal(
             "abandoned jobs, attempts, calendars, cancelled running, cancelled waiting, crashes, cuts, hung reporters, late results, "
-                + "left out, pauses, removals, reports of guests, restarts of 0.4, takes over, wrong clocks",
+                + "left out, pauses, removals, reports of guests, takes over, wrong clocks",
             string.Join(", ", happened.Order())
         );
     }

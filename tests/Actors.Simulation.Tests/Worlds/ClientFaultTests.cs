@@ -34,7 +34,6 @@ public class ClientFaultTests
             Clients = 3,
             Replacements = 0,
             Moves = 0,
-            Upgrades = false,
             ThroughClients = 0.5,
             FaultsEnd = TimeSpan.FromSeconds(3),
         };

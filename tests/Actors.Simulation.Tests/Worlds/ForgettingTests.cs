@@ -21,8 +21,7 @@ public class ForgettingTests
         Assert.True(forgetful > 10, $"{forgetful} nodes had something to forget");
     }
 
-    /// <summary>Nodes were upgraded to a version that binds the store of their registers, and one of those stores is gone after
-    /// that.</summary>
+    /// <summary>Nodes bind the store of their registers at a later start, and one of those stores is gone after that.</summary>
     [Fact]
     public void A_node_that_lost_a_store_that_was_added_later_harms_nobody()
     {

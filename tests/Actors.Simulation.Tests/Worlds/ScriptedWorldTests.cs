@@ -65,41 +65,6 @@ public class ScriptedWorldTests
         Assert.NotEqual(0, pairsOfNewcomers);
     }
 
-    /// <summary>The only witnesses will be stopped for their upgrade. No node could refuse the disk then, so no world may ask for
-    /// that.</summary>
-    [Fact]
-    public void What_nodes_have_only_in_memory_does_not_outlast_their_upgrade()
-    {
-        Assert.True(GetsOlderDisk(new Boundary(), earlier: ["n3"]));
-        Assert.False(GetsOlderDisk(new Boundary(), earlier: ["n2", "n3"]));
-    }
-
-    /// <summary>The only witness, n2, still sets up the cluster, and ends if it meets a node of an earlier build.</summary>
-    [Fact]
-    public void No_disk_is_lost_of_which_no_node_can_know()
-    {
-        Assert.True(GetsOlderDisk(new InSetup(), earlier: []));
-        Assert.False(GetsOlderDisk(new InSetup(), earlier: ["n3"]));
-    }
-
-    /// <summary>Whether the simulation gives n1 a copy of its disk that lacks a vote, of which the others know only in memory.</summary>
-    private static bool GetsOlderDisk(Boundary boundary, string[] earlier)
-    {
-        var world = Settle(new World(QuietPlan(), boundary));
-        // The world copies disks while this fault is possible.
-        world.Plan.SetProbability(Fault.OlderDisk, 1);
-        Settle(world).Plan.SetProbability(Fault.OlderDisk, 0);
-        Decide(world);
-        foreach (var name in earlier)
-            world.Find(name)!.IsEarlier = true;
-        world.Plan.SetProbability(Fault.OlderDisk, 1);
-
-        world.Nodes[0].Crash("is stopped");
-        world.Nodes[0].Start();
-
-        return world.Forgetting.Forgot(world.Nodes[0]);
-    }
-
     private static WorldPlan QuietPlan(bool clustered = true, int nodes = 3)
     {
         var plan = new WorldPlan(1)
@@ -110,7 +75,7 @@ public class ScriptedWorldTests
             SyncTime = TimeSpan.FromMilliseconds(1),
         };
         (plan.Keys, plan.Clients, plan.Silos, plan.Moves, plan.Replacements) = (0, 0, 0, 0, 0);
-        (plan.Upgrades, plan.AddsStores, plan.Trims) = (false, false, false);
+        (plan.AddsStores, plan.Trims) = (false, false);
         plan.SetAcceptors(3, more: nodes - 3);
         foreach (var fault in Enum.GetValues<Fault>())
             plan.SetProbability(fault, 0);
@@ -143,9 +108,4 @@ public class ScriptedWorldTests
     }
 
     private static Proposal NewProposal() => new(ProposalId.New(), new RegisterValue(new byte[1], "text/plain"));
-
-    private sealed class InSetup : Boundary
-    {
-        public override bool StaysInSetup(SimulatedNode node) => true;
-    }
 }

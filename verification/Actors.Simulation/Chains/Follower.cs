@@ -146,7 +146,7 @@ internal sealed class Follower
             .UntilCovered(layout, node => node.Name, more: _random.Chance(misses) ? 0 : int.MaxValue);
 
     private bool Votes(SimulatedNode node) =>
-        node is { Serves: true, IsEarlier: false, NotVotingReason: null }
+        node is { Serves: true, NotVotingReason: null }
         && _world.Changes.MayVote(node)
         && !_world.Forgetting.Forgot(node);
 

@@ -8,7 +8,6 @@ internal sealed class LogNode(LogWorld world, int number) : LogWriter(world, $"n
 {
     private static readonly TimeSpan Follows = TimeSpan.FromMilliseconds(5);
 
-    private readonly bool _isOld = number <= world.Plan.OldNodes;
     private SnapshotSchedule _schedule = null!;
     private List<int> _state = null!;
     private long _turn;
@@ -94,7 +93,7 @@ internal sealed class LogNode(LogWorld world, int number) : LogWriter(world, $"n
             Tell(entry);
         _schedule.OnApplied(applied);
         World.Checker.OnPlace(Name, _turn, _schedule.IsPlace);
-        if (_isOld ? _turn % World.Plan.SnapshotDistance == 0 : IsSnapshotDue())
+        if (IsSnapshotDue())
             Keep();
     }
 

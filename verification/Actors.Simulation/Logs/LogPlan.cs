@@ -21,7 +21,6 @@ internal sealed class LogPlan
         LeftShare = random.Pick([0, 0.5, 0.95]);
         SnapshotBytes = random.Pick([100, 300, 1_000_000]);
         StateBytes = random.Pick([1, 40]);
-        OldNodes = random.Pick([0, 1]);
         Producers = random.Pick([0, 3]);
         GiveUpShare = random.Pick([0, 0.2]);
     }
@@ -54,9 +53,6 @@ internal sealed class LogPlan
 
     /// <summary>The bytes that an entry takes in a snapshot.</summary>
     public int StateBytes { get; }
-
-    /// <summary>How many nodes are of an earlier release, which takes snapshots by the number of slots only.</summary>
-    public int OldNodes { get; }
 
     /// <summary>The probability that a request or an answer is lost.</summary>
     public double Loss { get; }

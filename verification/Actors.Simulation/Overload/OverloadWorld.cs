@@ -10,7 +10,7 @@ internal sealed class OverloadWorld
     public OverloadWorld(int seed, double[] disks)
     {
         Random = new(seed, "overload");
-        Layout = new(disks.Select((_, index) => $"n{index + 1}"), 3, epoch: 1, FormatRange.Present.Max);
+        Layout = new(disks.Select((_, index) => $"n{index + 1}"), 3, epoch: 1);
         Nodes = [.. disks.Select(speed => new SlowNode(Layout, Events, speed))];
     }
 

@@ -21,7 +21,7 @@ internal sealed class RepairCluster
         _random = random;
         var (nodes, acceptors) = random.Pick<(int, int)>([(3, 3), (3, 3), (3, 3), (4, 3), (5, 5), (6, 3)]);
         var zones = Enumerable.Range(1, nodes).ToDictionary(node => $"n{node}", node => $"z{node % 3}");
-        Layout = new(zones.Keys, acceptors, epoch: 1, FormatRange.V15, zones: nodes == 6 ? zones : null, colocates: random.Chance(0.5));
+        Layout = new(zones.Keys, acceptors, epoch: 1, zones: nodes == 6 ? zones : null, colocates: random.Chance(0.5));
         Nodes = [.. Layout.Nodes.Select(NewNode)];
     }
 
@@ -104,7 +104,7 @@ internal sealed class RepairCluster
     /// <summary>Starts an empty cluster with the same names and epoch, which late repairs of the lost cluster still reach.</summary>
     public void StartAnew()
     {
-        Layout = new(Layout.Nodes, Layout.Quorums, Layout.Epoch, Layout.Format, Layout.Zones, colocates: true);
+        Layout = new(Layout.Nodes, Layout.Quorums, Layout.Epoch, zones: Layout.Zones, colocates: true);
         (Nodes, IsRestoring) = ([.. Layout.Nodes.Select(NewNode)], true);
         _votes.Clear();
         _purges.Clear();

@@ -70,7 +70,7 @@ internal sealed class RepairOperator(RepairCluster cluster, SeededRandom random)
             params string[] renewed
         ) =>
             next.Count >= count && ZoneRules.Refusal(next, labels, count) is null
-                ? (name, new(now, new(next, count, now.Epoch + 1, now.Format, zones: labels, colocates: colocates), renewed))
+                ? (name, new(now, new(next, count, now.Epoch + 1, zones: labels, colocates: colocates), renewed))
                 : DrawChange();
     }
 

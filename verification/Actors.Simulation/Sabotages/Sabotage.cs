@@ -49,9 +49,7 @@ internal sealed record Sabotage(string Name, string Mistake, Func<Boundary> Make
         new("vote-before-open", "vote when a start is shown, before it is opened", () => new VoteBeforeOpen()),
         new("start-as-if-alone", "take one's own votes for a quorum at a start, as a cluster of one does", () => new StartAsIfAlone()),
         new("stop-after-own-attempt", "take an attempt that crashed for a start, in a cluster of one", () => new StopAfterOwnAttempt()),
-        new("stay-in-setup", "go on in the epoch in which the cluster was set up, where builds without epochs vote", () =>
-            new StayInSetup()
-        ),
+        new("stay-in-setup", "go on in the epoch in which the cluster was set up", () => new StayInSetup()),
         new("serve-in-setup", "vote on registers of callers before the cluster has left that epoch", () => new ServeInSetup()),
         new("forget-stop", "start without looking at what was recorded when nodes stopped", () => new ForgetStop()),
         new("two-node-lists", "work with another node list than the others", () => new TwoNodeLists()),

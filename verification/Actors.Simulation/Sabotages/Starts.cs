@@ -107,18 +107,18 @@ internal sealed class StopAfterOwnAttempt : Boundary
         winner == StartRecord.VoidOf(decide.Key) ? new StartRecord(1, winner.Id.Value).Proposal : winner;
 }
 
-/// <summary>No node has the cluster leave epoch 0, so nodes and clients of builds without epochs find quorums there.</summary>
+/// <summary>No node has the cluster leave epoch 0, which only sets up a cluster.</summary>
 internal sealed class StayInSetup : Boundary
 {
-    public override void Prepare(WorldPlan plan) => (plan.Clustered, plan.Upgrades) = (true, true);
+    public override void Prepare(WorldPlan plan) => plan.Clustered = true;
 
-    public override bool StaysInSetup(SimulatedNode node) => true;
+    public override bool StaysInSetup => true;
 }
 
 /// <summary>A node has the cluster leave epoch 0, and votes on everything meanwhile.</summary>
 internal sealed class ServeInSetup : Boundary
 {
-    public override void Prepare(WorldPlan plan) => (plan.Clustered, plan.Upgrades) = (true, true);
+    public override void Prepare(WorldPlan plan) => plan.Clustered = true;
 
     public override void OnStep(VotingGate gate, StartStep step)
     {

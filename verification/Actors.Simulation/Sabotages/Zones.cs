@@ -31,7 +31,7 @@ internal sealed class CapFollowsZones() : ZoneWorlds(new("aabbccde"), acceptors:
     public override ClusterLayout Places(ClusterLayout decided)
     {
         var zones = decided.Nodes.Select(node => decided.ZoneOf(node) ?? node).Distinct().Count();
-        return new ClusterLayout(decided.Nodes, decided.Quorums, decided.Epoch, decided.Format, decided.Zones)
+        return new ClusterLayout(decided.Nodes, decided.Quorums, decided.Epoch, zones: decided.Zones)
         {
             ZoneMax = Math.Min(decided.ZoneMax, (decided.Quorums.Acceptors + zones - 1) / zones),
         };
@@ -43,7 +43,7 @@ internal sealed class ZonesFromSettings() : ZoneWorlds(new("abcabcabc") { AreDec
 {
     public override ClusterLayout ProposesIn(ClusterLayout decided) =>
         Zones.Of(decided.Nodes) is var zones && ZoneRules.Refusal(decided.Nodes, zones, decided.Quorums.Acceptors) is null
-            ? new ClusterLayout(decided.Nodes, decided.Quorums, decided.Epoch, decided.Format, zones)
+            ? new ClusterLayout(decided.Nodes, decided.Quorums, decided.Epoch, zones: zones)
             : decided;
 }
 

@@ -20,7 +20,7 @@ internal sealed record StateLoad(int Grains, int Writes, TimeSpan Pause)
     public IReadOnlyList<CountedNode> RunOn(int size)
     {
         var zones = Enumerable.Range(0, size).ToDictionary(number => $"n{number + 1}", number => $"z{number % 3}");
-        var layout = new ClusterLayout(zones.Keys, 3, epoch: 1, FormatRange.Present.Max, zones: zones, colocates: true);
+        var layout = new ClusterLayout(zones.Keys, 3, epoch: 1, zones: zones, colocates: true);
         var (events, nodes) = (new EventQueue(), new List<CountedNode>());
         nodes.AddRange(layout.Nodes.Select(name => new CountedNode(name, layout, events, nodes)));
         var time = new MachineTime(() => events.Now, events.After, rate: 1);

@@ -3,8 +3,8 @@ using Actors.Simulation.Worlds;
 
 namespace Actors.Simulation.Scheduling;
 
-/// <summary>A person who cancels what is overdue, and restarts a node of 0.4 that goes on all the same. While there are faults, the
-/// person also cancels at random, and any step may be the last one.</summary>
+/// <summary>A person who cancels what is overdue. While there are faults, the person also cancels at random, and any step may be the last
+/// one.</summary>
 internal sealed class ScheduleOperator(ScheduleWorld world, IReadOnlyList<SchedulingNode> nodes)
 {
     private readonly SeededRandom _random = world.Plan.Stream("operator");
@@ -17,11 +17,6 @@ internal sealed class ScheduleOperator(ScheduleWorld world, IReadOnlyList<Schedu
         {
             if (Seen is { } seen && Choose(seen) is { } planned)
                 Cancel(planned);
-            foreach (var node in nodes.Where(node => node.IsEarlier && node.HoldsUp))
-            {
-                world.Count("restarts of 0.4");
-                node.Crash(TimeSpan.FromSeconds(5));
-            }
             Watch();
         });
 

@@ -23,7 +23,6 @@ internal sealed class SchedulePlan
         Removes = random.Chance(0.3);
         Hanging = random.Pick([0, 0, 0.3]);
         TimeLimit = Hanging > 0 && random.Chance(0.5) ? TimeSpan.FromMinutes(3) : null;
-        HasEarlierNode = random.Chance(0.3);
         HasGuests = random.Chance(0.3);
         if (HasGuests)
             (Nodes, FirstHangs) = (8, random.Chance(0.5));
@@ -50,9 +49,6 @@ internal sealed class SchedulePlan
 
     /// <summary>After what time an attempt is given up; null for never.</summary>
     public TimeSpan? TimeLimit { get; }
-
-    /// <summary>Whether the first node runs an earlier release, which gives up no attempt, and waits for no other report.</summary>
-    public bool HasEarlierNode { get; }
 
     /// <summary>Whether guests have the schedule. They share the time of the nodes, so that one report suffices.</summary>
     public bool HasGuests { get; }

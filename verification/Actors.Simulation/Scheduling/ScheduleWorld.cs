@@ -16,8 +16,8 @@ internal sealed class ScheduleWorld
     /// <summary>The true time of day at the beginning of the world.</summary>
     public static readonly TimeSpan Start = TimeSpan.FromDays(20_000);
 
-    /// <summary>The first guest, the guest of the latest occurrence, and one of an earlier release.</summary>
-    private const int ReportsMax = 3;
+    /// <summary>The first guest, and the guest of the latest occurrence.</summary>
+    private const int ReportsMax = 2;
 
     private static readonly TimeSpan HealedFor = TimeSpan.FromMinutes(40);
 

@@ -46,12 +46,6 @@ internal sealed class SchedulingNode
 
     public bool HasLaterCalendar { get; set; }
 
-    /// <summary>Whether it runs 0.4.</summary>
-    public bool IsEarlier => _world.Plan.HasEarlierNode && Name == _world.Names[0];
-
-    /// <summary>Whether it waits for a job whose attempt is to end.</summary>
-    public bool HoldsUp => _running is { } running && View?.Ends(running.Planned) == true;
-
     /// <summary>Until when it reaches no quorum.</summary>
     public TimeSpan CutUntil { get; set; }
 
@@ -141,8 +135,8 @@ internal sealed class SchedulingNode
                 _world.OnKnown(knows.Calendar);
             Execute(news, isRepeated: false, _ => Look());
         }
-        if (HoldsUp)
-            Abandon(_running!.Value.Token, "It is cancelled.");
+        if (_running is { } running && View?.Ends(running.Planned) == true)
+            Abandon(running.Token, "It is cancelled.");
         if (!_isWorking)
             TryAttempt();
     }
@@ -151,10 +145,7 @@ internal sealed class SchedulingNode
     private ScheduleCommand? TellAsGuest()
     {
         var (now, isInForce) = (ScheduleWorld.Start + _world.Events.Now + _sharedSkew, Rules.IsInForce(View));
-        var all =
-            !isInForce ? _world.Up
-            : IsEarlier ? [Name]
-            : _world.Boundary.Reporters(Name, _world.UpLike(this));
+        var all = isInForce ? _world.Boundary.Reporters(Name, _world.UpLike(this)) : _world.Up;
         var news = Rules.Tell(View, now, all, all, oneSuffices: isInForce);
         if (Rules.NextAfter(View, now) is { } next && next != _alarm)
             After((_alarm = next).Value - now, Look);
@@ -221,7 +212,7 @@ internal sealed class SchedulingNode
     /// <summary>Ends an attempt, although its job goes on.</summary>
     private void Abandon(long token, string error)
     {
-        if (IsEarlier || _running is not { } running || running.Token != token)
+        if (_running is not { } running || running.Token != token)
             return;
         _world.Count("abandoned jobs");
         _running = null;

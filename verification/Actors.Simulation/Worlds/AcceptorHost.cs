@@ -41,13 +41,7 @@ internal sealed class AcceptorHost
         // Also while it does not vote.
         if (isOurs && rpc.Request.Epoch > _node.Present.Epoch)
             _node.After(TimeSpan.Zero, () => _node.Hear(_world.Changes.Of(rpc.Request.Epoch)));
-        // Of a handshake without a format, a client makes no proposer.
-        if (!isOurs || !Admits(rpc.Request) || (_node.IsEarlier && !rpc.Host.IsEarlier && rpc.Host.Node is SimulatedClient))
-        {
-            Refuse([rpc]);
-            return;
-        }
-        if (_world.Purges?.Loses(_node, rpc.Messages) == true)
+        if (!isOurs || !Admits(rpc.Request) || _world.Purges?.Loses(_node, rpc.Messages) == true)
         {
             Refuse([rpc]);
             return;
@@ -332,13 +326,8 @@ internal sealed class AcceptorHost
                 _world.Monitor.OnReply(_node, rpc.Request.Epoch, rpc.Messages[i], replies[i], _node.Disk.Durable(rpc.Messages[i].Key));
                 _world.Trace?.Add(_world.Now, _node.Index, $"{rpc.Messages[i].Key} ← {rpc.Host.Node.Name} {Checkers.Name.Of(replies[i])}");
             }
-            // They apply the slots of logs by other rules.
-            if (
-                rpc.Host.IsEarlier != _node.IsEarlier
-                && rpc.Host.Node is not Stranger
-                && rpc.Messages.Any(message => !StartHost.IsOfSetup(message.Key))
-            )
-                _world.Report("Upgrade", $"{_node.Name} votes for {rpc.Host.Node.Name}, and only one of them knows epochs");
+            if (_world.Plan.Clustered && rpc.Request.Epoch == 0 && !rpc.Messages.All(message => StartHost.IsOfSetup(message.Key)))
+                _world.Report("Setup", $"{_node.Name} serves {rpc.Host.Node.Name} in epoch 0, which only sets up the cluster");
             if (_world.Forgetting.MustNotAnswer(_node, rpc.Messages))
                 _world.Monitor.OnForgetfulVote(_node.Name, rpc.Messages);
             _node.Starting!.OnAnswered(rpc.Messages);

@@ -71,9 +71,8 @@ internal class Boundary
     /// <summary>A node is about to take this step of its start.</summary>
     public virtual void OnStep(VotingGate gate, StartStep step) { }
 
-    /// <summary>Whether a node votes on the registers of callers in the epoch in which the cluster was set up, and does not leave
-    /// it.</summary>
-    public virtual bool StaysInSetup(SimulatedNode node) => node.IsEarlier;
+    /// <summary>Whether nodes vote on the registers of callers in the epoch in which the cluster was set up, and stay in it.</summary>
+    public virtual bool StaysInSetup => false;
 
     /// <summary>What a node that starts takes from a register that it had decided.</summary>
     public virtual Proposal OnDecided(StartStep.Decide decide, Proposal winner) => winner;

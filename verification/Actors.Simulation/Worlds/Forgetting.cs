@@ -56,8 +56,7 @@ internal sealed class Forgetting(World world)
     public void OnVoted(SimulatedNode node, long start, IReadOnlyList<RegisterMessage> messages)
     {
         _voted[node] = Math.Max(start, _voted.GetValueOrDefault(node));
-        // A build without epochs binds no added store.
-        if (node is { AddedStore: not null, IsEarlier: false } && !messages.All(message => IsOfClustering(message.Key)))
+        if (node.AddedStore is not null && !messages.All(message => IsOfClustering(message.Key)))
             _votedWithAdded.Add(node);
     }
 
@@ -185,17 +184,7 @@ internal sealed class Forgetting(World world)
     private Action? Memory(SimulatedNode node, DiskImage image)
     {
         var others = world.Nodes.Where(other => other != node).ToArray();
-        // What it has only in memory, a node forgets if it is stopped to be upgraded, or ends because it sets up a cluster and meets an
-        // earlier node.
-        var mayEnd = world.Nodes.Any(other => other.IsEarlier);
-        var witnesses = others
-            .Where(other =>
-                other is { Up: true, IsEarlier: false }
-                && (other.Present.Epoch > 0 || !mayEnd)
-                && other.Bound == world.Layouts
-                && other.Known.Of(node) > image.Sequence
-            )
-            .ToArray();
+        var witnesses = others.Where(other => other.Up && other.Bound == world.Layouts && other.Known.Of(node) > image.Sequence).ToArray();
         // Nodes that remember only in memory must not crash, because the last one to know could be lost.
         if (IsInEveryMajority(witnesses.Length))
             return () => Array.ForEach(witnesses, witness => witness.Disk.Spared = true);

@@ -159,8 +159,7 @@ internal sealed class InheritanceHost
 
     private void Store(InheritanceStep step)
     {
-        var rows = 1 + _random.Next(PartRowsMax);
-        var isStored = step.InParts(_world.Plan.SplitsWork ? rows : Math.Max(rows, step.Floors.Count))
+        var isStored = step.InParts(1 + _random.Next(PartRowsMax))
             .All(part => !IsOver && _node.Acceptors!.Inherit(_world.Boundary.OnInherit(_node, part)));
         if (IsOver)
             return;

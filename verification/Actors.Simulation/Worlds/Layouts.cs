@@ -11,9 +11,8 @@ internal sealed record Layouts(ClusterLayout Registers, ClusterLayout Clustering
     public IReadOnlyList<string> Nodes => Registers.Nodes;
 
     /// <summary>A layout as it is in an epoch.</summary>
-    public static ClusterLayout In(ClusterLayout layout, long epoch) => layout.Epoch == epoch ? layout : In(layout, epoch, layout.Format);
-
-    /// <summary>A layout as it is in an epoch with another format.</summary>
-    public static ClusterLayout In(ClusterLayout layout, long epoch, int format) =>
-        new(layout.Nodes, layout.Quorums, epoch, format, layout.Zones, layout.Colocates) { ZoneMax = layout.ZoneMax };
+    public static ClusterLayout In(ClusterLayout layout, long epoch) =>
+        layout.Epoch == epoch
+            ? layout
+            : new(layout.Nodes, layout.Quorums, epoch, zones: layout.Zones, colocates: layout.Colocates) { ZoneMax = layout.ZoneMax };
 }

@@ -20,9 +20,6 @@ internal abstract class Machine(World world, int index, string name)
     /// <summary>The configuration that it is in.</summary>
     public Configuration Present { get; protected set; } = world.Changes.Configurations.First;
 
-    /// <summary>Whether it runs a build without epochs, until people upgrade it.</summary>
-    public bool IsEarlier { get; set; }
-
     /// <summary>The proposers of this life that callers use; none while the machine is down.</summary>
     public List<ProposerHost> Proposers { get; } = [];
 

@@ -28,7 +28,7 @@ internal sealed class ProposerHost
     /// <param name="luck">The name of its random stream, which it does not share.</param>
     public ProposerHost(World world, Machine node, ClusterLayout layout, ClusterLayout bound, ProposerIds ids, string luck)
     {
-        (_world, _node, _layout, _bound, IsEarlier) = (world, node, layout, bound, node.IsEarlier);
+        (_world, _node, _layout, _bound) = (world, node, layout, bound);
         var marks = (node as SimulatedNode)?.Rules!.Marks;
         Ids = ids;
         _engine = new ProposerEngine(Used, ids, world.Plan.Options, world.Plan.Stream($"proposer {luck}"), marks: marks);
@@ -38,9 +38,6 @@ internal sealed class ProposerHost
     public Machine Node => _node;
 
     public ProposerIds Ids { get; }
-
-    /// <inheritdoc cref="Machine.IsEarlier"/>
-    public bool IsEarlier { get; }
 
     /// <summary>What its engine must remember of the stores. All proposers of a node share it.</summary>
     public Knowledge Known { get; }
@@ -125,12 +122,7 @@ internal sealed class ProposerHost
                 Run(now => _engine.OnFailure(rpc.Batch, now));
         });
 
-    private ClusterLayout Used => InFormat(_world.Boundary.ProposesIn(_layout));
-
-    private ClusterLayout InFormat(ClusterLayout layout) =>
-        _world.Plan is { Writers: 0, Purges: false, Zones: null, Digests: false }
-            ? layout
-            : Layouts.In(layout, layout.Epoch, FormatRange.Present.Max);
+    private ClusterLayout Used => _world.Boundary.ProposesIn(_layout);
 
     private void Run(Action<TimeSpan> call)
     {
@@ -181,8 +173,8 @@ internal sealed class ProposerHost
         {
             Epoch = batch.Epoch,
         };
-        if (_world.Plan.Encoded && InFormat(_bound) is var bound)
-            request = BatchCodec.DecodeRequest(BatchCodec.Encode(request, bound, confirmedFrom: 0), bound);
+        if (_world.Plan.Encoded)
+            request = BatchCodec.DecodeRequest(BatchCodec.Encode(request, _bound, confirmedFrom: 0), _bound);
         foreach (var (key, message, generation) in messages)
             if (message is Learn learn)
                 _world.Purges?.Ledger.OnLearned(key, generation, learn.Proposal);

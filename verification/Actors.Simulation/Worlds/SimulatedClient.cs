@@ -13,7 +13,6 @@ internal sealed class SimulatedClient : Machine
         : base(world, world.Plan.Nodes + number, $"c{number + 1}")
     {
         (_number, _random) = (number, world.Plan.Stream($"client {number}"));
-        IsEarlier = world.Plan.Upgrades && number == 0;
         Start();
         world.Events.After(Weather.Tick, Pass);
     }
@@ -40,7 +39,7 @@ internal sealed class SimulatedClient : Machine
 
     public override void Hear(Configuration told)
     {
-        if (IsEarlier || told.Epoch <= Present.Epoch)
+        if (told.Epoch <= Present.Epoch)
             return;
         var replaced = told.ReplacedSince(Present);
         Present = told;
@@ -57,9 +56,6 @@ internal sealed class SimulatedClient : Machine
     public void Heal()
     {
         Awake();
-        if (IsEarlier)
-            Crash("is stopped, to be upgraded");
-        IsEarlier = false;
         Start();
     }
 

@@ -20,7 +20,6 @@ internal sealed class SimulatedNode : Machine
         _random = world.Plan.Stream($"node {Name}");
         Disk = new SimulatedDisk(Name, world.Plan, world.Gate, note => world.Trace?.Add(world.Now, index, note));
         Store = world.Boundary.Open(Disk);
-        IsEarlier = world.Plan.Upgrades;
     }
 
     public SimulatedDisk Disk { get; }
@@ -73,7 +72,7 @@ internal sealed class SimulatedNode : Machine
     public override bool Up => Acceptors is not null;
 
     /// <summary>Its silo starts when the cluster has left the epoch in which it was set up.</summary>
-    public override bool Serves => Up && (!_world.Plan.Clustered || Present.Epoch > 0 || _world.Boundary.StaysInSetup(this));
+    public override bool Serves => Up && (!_world.Plan.Clustered || Present.Epoch > 0 || _world.Boundary.StaysInSetup);
 
     /// <summary>The rules that it follows in this life; null while it is down.</summary>
     public NodeRules? Rules { get; private set; }
@@ -95,7 +94,6 @@ internal sealed class SimulatedNode : Machine
     {
         if (Up || _world.Now < _downUntil)
             return;
-        IsEarlier &= !_world.Healed && _random.Chance(0.5);
         try
         {
             (Layouts, Bound) = _world.Forgetting.OnStart(this, Life > 0, _random);
@@ -135,7 +133,7 @@ internal sealed class SimulatedNode : Machine
     /// it starts again.</summary>
     public override void Hear(Configuration told)
     {
-        if (!Up || IsEarlier || told.Epoch <= Present.Epoch)
+        if (!Up || told.Epoch <= Present.Epoch)
             return;
         var replaced = told.ReplacedSince(Present);
         if (replaced.Contains(Name))
@@ -224,8 +222,6 @@ internal sealed class SimulatedNode : Machine
     {
         (Disk.Broken, _downUntil) = (false, TimeSpan.Zero);
         Awake();
-        if (Up && IsEarlier)
-            Crash("is stopped, to be upgraded");
         Start();
     }
 

@@ -183,11 +183,7 @@ internal sealed class StartHost
                 records.BindingOf(_node.Name),
                 other.Starting!.Opened,
                 records.StopOf(_node.Name, _engine.Start.Number - 1),
-                    // A build without epochs overlooks what others tell of them.
-                    _node.IsEarlier
-                        ? 0
-                    : other.IsEarlier ? null
-                    : other.Present.Epoch
+                other.Present.Epoch
             );
     }
 
@@ -208,7 +204,7 @@ internal sealed class StartHost
             case StartStep.Note note:
                 Note(note);
                 break;
-            case StartStep.Decide decide when decide.Key == NodeKeys.Configuration(1) && _world.Boundary.StaysInSetup(_node):
+            case StartStep.Decide decide when decide.Key == NodeKeys.Configuration(1) && _world.Boundary.StaysInSetup:
                 _node.Gate.Open();
                 _world.Trace?.Add(_world.Now, _node.Index, "votes in epoch 0");
                 break;
@@ -225,7 +221,7 @@ internal sealed class StartHost
             case StartStep.Refuses refuses:
                 _world.Statistics.Refusals++;
                 _world.Trace?.Add(_world.Now, _node.Index, $"does not vote: {refuses.Reason}");
-                if (!_world.Boundary.StaysInSetup(_node))
+                if (!_world.Boundary.StaysInSetup)
                     Take(_engine!.OnRefused());
                 break;
             case StartStep.Proposes:

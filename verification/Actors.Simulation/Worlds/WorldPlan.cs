@@ -31,7 +31,6 @@ internal sealed class WorldPlan
         Latency = random.Spread(TimeSpan.FromMilliseconds(0.1), TimeSpan.FromMilliseconds(20));
         SyncTime = random.Spread(TimeSpan.FromMilliseconds(0.1), TimeSpan.FromMilliseconds(20));
         Options = DrawOptions(random);
-        Options.SeparatesReads = SplitsWork = seed > 3000 && seed % 2 == 0;
         foreach (var fault in Enum.GetValues<Fault>())
             if (random.Chance(0.4))
                 _probabilities[(int)fault] = Likely[(int)fault] * Math.Pow(0.03, random.NextDouble());
@@ -42,7 +41,6 @@ internal sealed class WorldPlan
         Clients = ThroughClients > 0 ? cluster.Next(1, 4) : 0;
         VersionsKept = cluster.Next(1, 5);
         SetUpEarlier = new SeededRandom(seed, "plan of the past").Chance(0.25);
-        Upgrades = new SeededRandom(seed, "plan of the upgrade").Chance(0.3);
         Trims = new SeededRandom(seed, "plan of trimming").Chance(0.2);
         AddsStores = new SeededRandom(seed, "plan of the stores").Chance(0.5);
         _replacements = new SeededRandom(seed, "plan of the changes") is var changes && changes.Chance(0.4) ? changes.Next(1, 4) : 0;
@@ -87,19 +85,8 @@ internal sealed class WorldPlan
     /// </summary>
     public bool SetUpEarlier { get; set; }
 
-    /// <summary>
-    /// Whether nodes begin with a version that binds no store for their registers, and go on with one that does. They are in a store of
-    /// their own then. Only where nodes bind anything.
-    /// </summary>
+    /// <summary>Whether nodes bind a store of their own for their registers at a later start. Only where nodes bind anything.</summary>
     public bool AddsStores { get; set; }
-
-    /// <summary>Whether the nodes and a client begin with a build without epochs, and are upgraded in any order. Only where nodes bind
-    /// anything.</summary>
-    public bool Upgrades
-    {
-        get => Clustered && field;
-        set;
-    }
 
     /// <summary>How many silos change the membership table; 0 if there is none.</summary>
     public int Silos { get; set; }
@@ -202,7 +189,7 @@ internal sealed class WorldPlan
         Proposers = Math.Min(Proposers, acceptors);
         // A cluster of one changes no nodes, and no earlier release has had one.
         if (_members == 1)
-            (_replacements, _moves, SetUpEarlier, Upgrades) = (0, 0, false, false);
+            (_replacements, _moves, SetUpEarlier) = (0, 0, false);
     }
 
     /// <summary>Has many callers come at once with large values, more than the links of their nodes carry in the time that they
@@ -236,7 +223,7 @@ internal sealed class WorldPlan
     public void HaveZones(ZonePlan zones)
     {
         var random = new SeededRandom(Seed, "plan of the faults of zones");
-        (Zones, Upgrades, BytesPerSecond) = (zones, false, null);
+        (Zones, BytesPerSecond) = (zones, null);
         if (zones.AreFixed)
             (Clustered, _members) = (true, zones.Settings.Count);
         else
@@ -270,10 +257,6 @@ internal sealed class WorldPlan
             options.ProbeInterval = TimeSpan.FromMilliseconds(random.Next(20, 500));
         return options;
     }
-
-    /// <summary>Whether reads travel apart from votes, and heirs take floors in parts. The other worlds do neither, like 0.6. They include
-    /// those that tests name because they catch rare mistakes.</summary>
-    public bool SplitsWork { get; }
 
     /// <summary>The greatest probability at each opportunity: a message, a write, or a tick of 20 ms of one node.</summary>
     private static double MostLikely(Fault fault) =>

@@ -195,7 +195,7 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
 
     private Envelope[] Clear() => [.. Reads.Clear(), .. Outbox.Clear()];
 
-    private bool IsRead(Envelope envelope) => envelope.Message.Message is Read or ReadLast && options.SeparatesReads;
+    private static bool IsRead(Envelope envelope) => envelope.Message.Message is Read or ReadLast;
 
     /// <summary>Most round trips may be those of votes, which wait for no read of the disk.</summary>
     private TimeSpan ReadTimeout => new(Math.Max(RoundTrips.AnswerTimeout.Ticks, Math.Min(2 * _readTime.Ticks, options.PatienceMax.Ticks)));

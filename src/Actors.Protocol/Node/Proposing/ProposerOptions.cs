@@ -46,9 +46,6 @@ public sealed class ProposerOptions
     /// round. To a congested acceptor, lease renewals travel in one further batch.</remarks>
     public int BatchesUnderWayMax { get; set; } = 2;
 
-    /// <summary>False mixes reads and votes in one batch, as proposers of 0.6 do. For the simulation.</summary>
-    internal bool SeparatesReads { get; set; } = true;
-
     /// <summary>What is wrong with these options for calls with a given timeout; null if nothing is.</summary>
     /// <param name="operationTimeout">The timeout of calls. A call with less time than <see cref="NoQuorumAfter"/> could never
     /// end with "no quorum".</param>
