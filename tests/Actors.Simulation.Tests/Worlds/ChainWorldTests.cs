@@ -10,8 +10,8 @@ public class ChainWorldTests
     public void A_folded_chain_equals_a_full_backup_of_its_last_cut()
     {
         var happened = new HashSet<string>();
-        // In few worlds does only a missing node have a floor.
-        foreach (var seed in Enumerable.Range(1, 40).Concat([83, 132, 186]))
+        // In few worlds are notes lost, or does only a missing node have a floor.
+        foreach (var seed in Enumerable.Range(1, 40).Concat([48, 68, 83, 167, 186]))
         {
             var plan = new WorldPlan(seed);
             ChainPlan.Draw(plan);

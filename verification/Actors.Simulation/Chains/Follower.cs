@@ -146,9 +146,7 @@ internal sealed class Follower
             .UntilCovered(layout, node => node.Name, more: _random.Chance(misses) ? 0 : int.MaxValue);
 
     private bool Votes(SimulatedNode node) =>
-        node is { Serves: true, NotVotingReason: null }
-        && _world.Changes.MayVote(node)
-        && !_world.Forgetting.Forgot(node);
+        node is { Serves: true, NotVotingReason: null } && _world.Changes.MayVote(node) && !_world.Forgetting.Forgot(node);
 
     /// <returns>Null if the node does not answer.</returns>
     private bool? Use(SimulatedNode node, Func<ChangeNotes, bool> use) =>

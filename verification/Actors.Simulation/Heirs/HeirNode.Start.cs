@@ -1,5 +1,6 @@
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
+using Actors.Protocol.Upgrades;
 
 namespace Actors.Simulation.Heirs;
 
@@ -10,8 +11,6 @@ internal sealed partial class HeirNode
     private StartEngine? _engine;
 
     private StoreIds Ids => new(Kinds.ToDictionary(kind => kind, kind => _disks[kind].Id));
-
-    private ClusterConfiguration Serving => ClusterConfiguration.First.In(world.IsEarlier ? FormatRange.V3 : FormatRange.V16);
 
     private bool MayBeSource =>
         _engine is { } engine
@@ -76,7 +75,10 @@ internal sealed partial class HeirNode
                     step = engine.OnRemembered();
                     break;
                 case StartStep.Decide decide:
-                    var own = decide.Key == NodeKeys.Configuration(1) ? Serving.Proposal : decide.Proposal;
+                    var own =
+                        world.IsEarlier && decide.Key == NodeKeys.Configuration(1)
+                            ? ClusterConfiguration.First.In(EarlierFormats.Unnamed).Proposal
+                            : decide.Proposal;
                     if (world.TryCall(this, StoreIds.Clustering, decide.Key, own, out var winner))
                         step = engine.OnDecided(winner!);
                     break;
@@ -115,10 +117,12 @@ internal sealed partial class HeirNode
                 yield return step;
             if (proofs.Contains(null) && !world.Makes(HeirSabotage.StepUnsettled))
                 world.Count("steps that wait for an heir");
-            else if (present.Epoch == world.Latest.Epoch && world.TryDecide(this, present.In(FormatRange.V16)))
+            else if (present.Epoch == world.Latest.Epoch && world.TryDecide(this, present.Updated()))
             {
-                Tell($"steps to format {FormatRange.V16}: epoch {world.Latest.Epoch}");
+                Tell($"steps to format {world.Latest.Format}: epoch {world.Latest.Epoch}");
                 world.Count(world.Members.All(node => node.Up) ? "steps with all nodes" : "steps while a node is down");
+                if (present.Members?.Remaining is not null)
+                    world.Count("steps that reduce the acceptors");
             }
             yield return true;
         }

@@ -127,14 +127,7 @@ internal sealed partial class HeirNode(HeirWorld world, int number)
     private void Begin(IEnumerable<bool> activity) => _activities.Add(activity.GetEnumerator());
 
     private NodeIntroduction IntroduceTo(string asker, StartRecord start) =>
-        new(
-            Present.BoundNameOf(Name),
-            world.Identity,
-            Records.IsBound,
-            Records.KnowsOpen(asker, start),
-            Records.BindingOf(asker),
-            Epoch: Present.Epoch
-        );
+        new(Present.BoundNameOf(Name), world.Identity, Records.IsBound, Records.KnowsOpen(asker, start), Records.BindingOf(asker));
 
     private List<NodeIntroduction> AskPeers(StartRecord start) =>
         [

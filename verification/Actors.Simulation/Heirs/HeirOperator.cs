@@ -10,6 +10,9 @@ internal sealed class HeirOperator(HeirWorld world, SeededRandom random)
     /// <summary>Where all nodes are. Nothing uses it.</summary>
     public const string Address = "there:1";
 
+    /// <summary>The format to which the nodes of 0.5 move.</summary>
+    private const int LastFormatOfEarlier = 10;
+
     private HeirNode? _lost;
 
     /// <summary>Whether a node has been heir to registers while it ran without their store. Only then may a store be refused.</summary>
@@ -70,7 +73,10 @@ internal sealed class HeirOperator(HeirWorld world, SeededRandom random)
 
     /// <summary>Whether nothing is left to mend.</summary>
     public bool IsDone() =>
-        Weak.Count == 0 && !world.MustStep(Latest) && NextStep() is null && world.Members.All(member => member.HasInherited && member.Present.Epoch == Latest.Epoch);
+        Weak.Count == 0
+        && !world.MustStep(Latest)
+        && NextStep() is null
+        && world.Members.All(member => member.HasInherited && member.Present.Epoch == Latest.Epoch);
 
     private bool IsWeak(HeirNode node) =>
         node == _lost || !node.HasVoted.Clustering || (UsesRegisters && !(node.WantsRegisters && node.HasVoted.Registers));
@@ -94,7 +100,7 @@ internal sealed class HeirOperator(HeirWorld world, SeededRandom random)
         world.MustStep(Latest) ? null
         : Latest.Members is { Remaining: { } remaining } members ? Latest.With(members, remaining)
         : Latest.Members?.PlannedZones is not null ? Latest.NextZone()
-        : Latest.Format < FormatRange.V10 ? Latest.In(FormatRange.V10)
+        : Latest.Format < LastFormatOfEarlier ? Latest.In(LastFormatOfEarlier)
         : null;
 
     private void Replace(HeirNode lost, bool errs)

@@ -78,7 +78,7 @@ internal sealed class HeirWorld
     public bool Makes(HeirSabotage mistake) => _sabotage == mistake;
 
     /// <summary>Whether the nodes serve nothing in a configuration, because an earlier release has left it.</summary>
-    public bool MustStep(ClusterConfiguration configuration) => !IsEarlier && configuration.Format < FormatRange.V16;
+    public bool MustStep(ClusterConfiguration configuration) => !IsEarlier && configuration.IsOutdated;
 
     public HeirNode Find(string name) => Nodes.First(node => node.Name == name);
 

@@ -26,7 +26,7 @@ internal sealed class Configurations
         (_world, _random) = (world, world.Plan.Stream("configurations"));
         _members = new ClusterMembers(
             first.Nodes.ToDictionary(node => node, _ => Address),
-            new Dictionary<string, int> { [StoreIds.Clustering] = first.Quorums.Acceptors, [world.Plan.Store] = first.Quorums.Acceptors }
+            new Dictionary<string, int> { [StoreIds.Clustering] = first.Quorums.Acceptors, [StoreIds.Registers] = first.Quorums.Acceptors }
         );
         var decided = ClusterConfiguration.First with { Colocates = world.Plan.Colocates };
         if (world.Plan.Zones is { AreDecided: true, AreFixed: false } zones)

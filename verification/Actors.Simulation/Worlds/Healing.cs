@@ -18,6 +18,7 @@ internal sealed class Healing(World world, Workload workload)
     private readonly SeededRandom _random = world.Plan.Stream("healing");
     private readonly HashSet<Call> _expected = [];
     private TimeSpan _begin = TimeSpan.MaxValue / 2;
+    private Configuration? _beganIn;
 
     /// <summary>Runs the world until all calls are answered, or until too much time has passed.</summary>
     public void Run()
@@ -30,7 +31,7 @@ internal sealed class Healing(World world, Workload workload)
             );
         if (Moves)
             world.Report("Convergence", $"a change is not over {_toVote.TotalSeconds:F0} s after everything had healed");
-        _begin = world.Now;
+        (_begin, _beganIn) = (world.Now, world.Changes.Latest);
         foreach (var key in workload.Keys)
             world.Events.After(_random.Between(TimeSpan.Zero, Grace), () =>
                 Expect(NewCall(CallKind.Propose, key, workload.NewProposal(key, _random)), AnyNode())
@@ -55,7 +56,8 @@ internal sealed class Healing(World world, Workload workload)
     {
         if (!_expected.Contains(call) && call.Kind != CallKind.Wait)
             return;
-        if (world.Now < _begin + Grace)
+        // A slow cluster may decide a change only now. The node that it adds starts again, and its callers lose their connections.
+        if (world.Now < _begin + Grace || (outcome is null && world.Changes.Latest != _beganIn))
             Expect(workload.Again(call), AnyNode());
         else
             world.Monitor.OnConverged($"{call}", outcome, Within);

@@ -182,8 +182,7 @@ internal sealed class StartHost
                 records.KnowsOpen(_node.Name, _engine!.Start),
                 records.BindingOf(_node.Name),
                 other.Starting!.Opened,
-                records.StopOf(_node.Name, _engine.Start.Number - 1),
-                other.Present.Epoch
+                records.StopOf(_node.Name, _engine.Start.Number - 1)
             );
     }
 
