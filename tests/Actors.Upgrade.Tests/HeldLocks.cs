@@ -8,7 +8,7 @@ namespace Actors.Upgrade.Tests;
 /// <summary>Takes locks, keeps them, and counts what becomes of them.</summary>
 internal sealed class HeldLocks(IRegisters registers, TimeSpan lease)
 {
-    public const string Service = "held";
+    private const string Service = "held";
 
     private readonly LockService _locks = new(registers, Service, new LockOptions { Lease = lease });
     private readonly ConcurrentQueue<HeldLock> _held = [];

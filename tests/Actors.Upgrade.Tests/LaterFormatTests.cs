@@ -15,7 +15,7 @@ public sealed class LaterFormatTests(Installations installed)
     {
         var next = Build.Present with { Format = Later };
         // The smallest application is enough here.
-        await using var nodes = await UpgradeCluster.StartAsync(installed, Build.Present with { Release = Release.All[0] }, hasLoad: true);
+        await using var nodes = await UpgradeCluster.StartAsync(installed, Build.Present with { Release = Release.First }, hasLoad: true);
         using var client = await ConnectAsync(nodes.Addresses);
         await using var load = await Load.StartAsync(nodes);
         await nodes.ChangeAsync(next, "n1", "n2");

@@ -11,17 +11,11 @@ switch (args)
     case ["nodes"]:
         await NodeProcess.ServeAsync();
         return 0;
-    case ["client", var nodes]:
-        Console.Write(await UpgradeClient.RunAsync(nodes));
-        return 0;
-    case ["client", var nodes, var name]:
-        await UpgradeClient.WaitForLockAsync(nodes, name);
-        return 0;
     case ["keep", var release, var source, var kept]:
         await Keeper.KeepAsync(new Release(release), source, kept);
         return 0;
-    case ["write", var release, var kept]:
-        await Keeper.WriteAsync(new Release(release), kept);
+    case ["write", var release, var cluster, var data]:
+        await Keeper.WriteAsync(new Release(release), cluster, data);
         return 0;
     default:
         return await ConsoleRunner.Run(args);

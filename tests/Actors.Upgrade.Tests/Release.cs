@@ -15,16 +15,17 @@ internal sealed record Release(string Name)
             .OrderBy(each => Version.Parse(each.Name)),
     ];
 
+    public static Release First => All[0];
+
     public static Release Last => All[^1];
 
-    /// <summary>Our own assemblies, as a zip file. Kept only while a test runs them.</summary>
-    public string Assemblies => Path.Combine(s_all, Name, "actors.zip");
+    /// <summary>Our own assemblies, as a zip file. Only the last release keeps them.</summary>
+    public string Assemblies => PathOf("actors.zip");
 
-    /// <summary>The data directories of three nodes with something of each kind, as a zip file.</summary>
-    public string Stores => Path.Combine(s_all, Name, "stores.zip");
+    /// <summary>A backup of three nodes with something of each kind. 0.3 has none here: an application could not make one.</summary>
+    public string Backup => PathOf("backup");
 
-    /// <summary>A backup of these nodes. 0.3 has none here: an application could not make one.</summary>
-    public string Backup => Path.Combine(s_all, Name, "backup");
+    public string PathOf(string file) => Path.Combine(s_all, Name, file);
 
     /// <summary>Whether it has what came with a release.</summary>
     public bool Has(string since) => Version.Parse(Name) >= Version.Parse(since);

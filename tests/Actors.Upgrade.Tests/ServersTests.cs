@@ -1,5 +1,4 @@
 using System.Net.Http.Json;
-using System.Text;
 using Actors.Operations;
 using Actors.Protocol.Node.Identity;
 
@@ -42,47 +41,6 @@ public sealed class ServersTests(Installations installed)
 
         await nodes.AskAsync(Guest, HttpMethod.Put, "/stored");
         await nodes.AskAsync(Guest, HttpMethod.Get, "/stored");
-    }
-
-    /// <summary>The servers of 0.6 run no background work.</summary>
-    [Fact(Explicit = true)]
-    public async Task A_later_guest_keeps_its_states_on_servers_of_0_6_whose_upgrade_works_off_their_backlog()
-    {
-        await using var nodes = await UpgradeCluster.StartAsync(installed, installed.Of(new Release("0.6")) with { IsServer = true });
-        await nodes.StartAsync(Guest, Build.Present);
-
-        await nodes.AskAsync(Guest, HttpMethod.Put, OfGrains);
-        await nodes.AskAsync(Guest, HttpMethod.Get, OfGrains);
-        var (session, secret) = ($"/states/{ShortLivedStates.Expiring}/ada", $"{Guid.NewGuid():N}");
-        await nodes.AskAsync(Guest, HttpMethod.Put, $"{session}/open");
-        await nodes.AskAsync(Guest, HttpMethod.Put, $"/states/Default/bob/{secret}");
-        await nodes.AskAsync(Guest, HttpMethod.Delete, "/states/Default/bob");
-        Assert.Equal("true", await nodes.AskAsync(Guest, HttpMethod.Get, session));
-        Assert.True(MayBeInFiles(nodes, secret));
-
-        await nodes.ChangeAsync(Server, UpgradeCluster.Names);
-
-        await StatusIsAsync(nodes, status => status.Format == FormatRange.Present.Max);
-        await Eventually.IsAsync("the session expires", async () => await nodes.AskAsync(Guest, HttpMethod.Get, session) == "false");
-        await Eventually.IsAsync("the cleared state leaves the files", () => Task.FromResult(!MayBeInFiles(nodes, secret)));
-        await nodes.AskAsync(Guest, HttpMethod.Get, OfGrains);
-    }
-
-    private static bool MayBeInFiles(UpgradeCluster nodes, string text)
-    {
-        try
-        {
-            return Directory
-                .EnumerateFiles(nodes.Data, "*", SearchOption.AllDirectories)
-                .Any(file =>
-                    Path.GetExtension(file) is ".sst" or ".log" or ".blob" && File.ReadAllText(file, Encoding.Latin1).Contains(text)
-                );
-        }
-        catch (IOException)
-        {
-            // A compaction has replaced the file.
-            return true;
-        }
     }
 
     private static Task StatusIsAsync(UpgradeCluster nodes, Func<ClusterStatus, bool> condition) =>

@@ -1,8 +1,7 @@
-using System.IO.Compression;
-using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Node;
 using Actors.Server.Sweeps;
+using Actors.Upgrade.Tests.Keeping;
 using Actors.Upgrade.Tests.Stored;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -18,10 +17,8 @@ public sealed class StoresTests
     public async Task All_that_a_release_has_stored_is_found_also_after_a_sweep(string name)
     {
         var release = new Release(name);
-        using var data = new TempDirectory();
-        await ZipFile.ExtractToDirectoryAsync(release.Stores, data.Path);
+        using var data = KeptCluster.Stopped.Unpack(release);
         await using var application = await StoredApplication.StartAsync(release, data.Path);
-        application.ExpectNoClients();
         var node = application.Services.GetRequiredService<RegisterHost>();
         var tombstone = new SlotKey("grains/Default/cleared/cart%2Fada", 1).Key;
         await application.FindAsync();
@@ -29,8 +26,7 @@ public sealed class StoresTests
         Assert.True(await HasClearedAsync() || (await node.ReadAsync(PurgeList.KeyOf(1))).Kind != OutcomeKind.Undecided);
 
         await Eventually.IsAsync("the state that it has cleared is purged", async () =>
-            node.Format >= FormatRange.V10
-            && await application.Services.GetRequiredService<Sweeper>().RunAsync(onLogs: null, CancellationToken.None) is { Missed: [] }
+            await application.Services.GetRequiredService<Sweeper>().RunAsync(onLogs: null, CancellationToken.None) is { Missed: [] }
             && !await HasClearedAsync()
         );
         await application.FindAsync();

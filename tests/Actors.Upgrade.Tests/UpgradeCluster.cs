@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
 
 namespace Actors.Upgrade.Tests;
 
@@ -9,11 +8,8 @@ internal sealed class UpgradeCluster(Installations installed, Release applicatio
     /// <summary>The name of a silo that can be started beside the nodes.</summary>
     public const string Guest = "web";
 
-    private const string CompactSoon = "--Orleans:Clustering:CompactWithin=00:00:10";
-
     private readonly TempDirectory _data = new();
     private readonly ConcurrentDictionary<string, NodeProcess> _running = new();
-    private readonly List<Process> _others = [];
 
     /// <summary>The release against which the application of all nodes is written: that of their first build.</summary>
     public Release Application => application;
@@ -46,7 +42,7 @@ internal sealed class UpgradeCluster(Installations installed, Release applicatio
         var nodes = new UpgradeCluster(installed, build.Release) { HasLoad = hasLoad, IsCold = isCold };
         try
         {
-            await Task.WhenAll(Names.Select(name => nodes.StartAsync(name, build)));
+            await nodes.StartAllAsync(build, Names);
             return nodes;
         }
         catch
@@ -90,21 +86,23 @@ internal sealed class UpgradeCluster(Installations installed, Release applicatio
     }
 
     /// <summary>Starts a silo, and does not wait for it.</summary>
-    public NodeProcess Launch(string name, Build build)
+    /// <param name="name">That of the silo.</param>
+    /// <param name="build">What it runs.</param>
+    /// <param name="stallsAt">The text of a <see cref="Stall"/>; empty for none.</param>
+    public NodeProcess Launch(string name, Build build, string stallsAt = "")
     {
         var (data, url) = (Path.Combine(Data, name), $"{Clients[name].BaseAddress}");
         if (build.IsServer)
-            return _running[name] = new(build.Path, "--node", name, "--cluster", Addresses, "--data", data, "--urls", url, CompactSoon);
+            return _running[name] = new(build.Path, "--node", name, "--cluster", Addresses, "--data", data, "--urls", url);
         var process = _running[name] = (IsCold ? null : installed.Take(build)) ?? new(build.Path, "nodes");
-        process.Run(name, Addresses, data, url, $"{build.Format}", Application.Name, $"{HasLoad}");
+        process.Run(name, Addresses, data, url, $"{build.Format}", Application.Name, $"{HasLoad}", stallsAt);
         return process;
     }
 
     /// <summary>The lines with a text that a silo has printed since its start.</summary>
     public int CountLines(string name, string text) => _running[name].Output.Count(line => line.Contains(text));
 
-    public Task PrintsAsync(string name, string text) =>
-        Eventually.IsAsync($"{name} prints '{text}'", () => Task.FromResult(CountLines(name, text) > 0));
+    public Task StartAllAsync(Build build, params IEnumerable<string> names) => Task.WhenAll(names.Select(name => StartAsync(name, build)));
 
     public Task KillAsync(string name)
     {
@@ -133,9 +131,6 @@ internal sealed class UpgradeCluster(Installations installed, Release applicatio
         Serving[name] = true;
     }
 
-    /// <summary>Ends another process together with the nodes.</summary>
-    public void Own(Process process) => _others.Add(process);
-
     /// <summary>Stops a node in an orderly way, after no more calls are sent to it.</summary>
     public async Task StopAsync(string name)
     {
@@ -149,7 +144,6 @@ internal sealed class UpgradeCluster(Installations installed, Release applicatio
 
     public async ValueTask DisposeAsync()
     {
-        _others.ForEach(process => process.Kill());
         // Only to keep the processes: the story is over.
         await Task.WhenAll(Serving.Keys.Select(StopAsync)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         foreach (var name in _running.Keys)

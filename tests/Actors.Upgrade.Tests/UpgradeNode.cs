@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Runtime.CompilerServices;
 using System.Text;
 using Actors.Log.Machines;
 using Actors.Protocol.Node.Identity;
@@ -21,13 +20,16 @@ namespace Actors.Upgrade.Tests;
 internal static class UpgradeNode
 {
     /// <param name="args">Its name, all nodes, its directory, its URL, the latest format that it reads (0 for that of its build),
-    /// the release against which the application is written, and whether it gets a <see cref="Load"/>.</param>
+    /// the release against which the application is written, whether it gets a <see cref="Load"/>, and optionally the text of a
+    /// <see cref="Stall"/>.</param>
     public static async Task RunAsync(string[] args)
     {
         var (name, nodes, data, url, format) = (args[0], args[1], args[2], args[3], int.Parse(args[4], CultureInfo.InvariantCulture));
         var release = new Release(args[5]);
         var builder = WebApplication.CreateBuilder();
         builder.Logging.SetMinimumLevel(LogLevel.Warning).AddFilter("Actors.Server", LogLevel.Information);
+        if (args is [_, _, _, _, _, _, _, { Length: > 0 } text])
+            builder.Logging.AddProvider(new Stall(text));
         builder.WebHost.UseUrls(url);
         StoredApplication.Configure(builder, release, name, nodes, data);
         if (release.Has("0.4"))
@@ -35,8 +37,6 @@ internal static class UpgradeNode
             Ongoing.Add(builder.Services, hasLoad: bool.Parse(args[6]));
             HungJob.Add(builder.Services);
         }
-        if (release.Has("0.6"))
-            builder.UseOrleans(ShortLivedStates.Add);
         builder.Services.AddSingleton(Counter);
         await using var app = builder.Build();
         app.UseDeveloperExceptionPage();
@@ -58,7 +58,8 @@ internal static class UpgradeNode
         HeldLocks.Map(app);
         TorturedMap.Map(app);
         ReminderCalls.Map(app);
-        ShortLivedStates.Map(app);
+        app.MapGet("/reminders/rows", () => ManyReminders.ReadAllAsync(app.Services));
+        StateCalls.Map(app);
         if (format > 0)
             ReadUpTo(app.Services, format);
         await app.RunAsync();
@@ -78,21 +79,15 @@ internal static class UpgradeNode
     private static async Task<long> CountAsync(Guid id, ReplicatedStateMachine<long, long, long> counter) =>
         await counter.ExecuteAsync(1, await counter.NewIdAsync(id));
 
-    // Compiled only if it is called: an earlier release may not have what these use.
-
-    [MethodImpl(MethodImplOptions.NoInlining)]
     private static int FormatOf(IServiceProvider services) => services.GetRequiredService<MembershipHost>().Configuration.Format;
 
-    [MethodImpl(MethodImplOptions.NoInlining)]
     private static async Task HoldAsync(IServiceProvider services) =>
         Assert.Null(await services.GetRequiredService<IClusterOperator>().HoldFormatAsync());
 
-    [MethodImpl(MethodImplOptions.NoInlining)]
     private static async Task BeginAsync(IServiceProvider services, bool despiteClients) =>
         Assert.Null(await services.GetRequiredService<IClusterOperator>().BeginFormatAsync(despiteClients));
 
-    /// <summary>Makes this build one that reads later formats as well. Only tests can.</summary>
-    [MethodImpl(MethodImplOptions.NoInlining)]
+    /// <summary>Makes this build one with another latest format. Only tests can.</summary>
     private static void ReadUpTo(IServiceProvider services, int format) =>
-        services.GetRequiredService<MembershipHost>().Formats = new FormatRange(FormatRange.V3, format);
+        services.GetRequiredService<MembershipHost>().Formats = new FormatRange(FormatRange.Present.Min, format);
 }

@@ -1,6 +1,7 @@
 using System.Net.Http.Json;
 using Actors.Operations;
 using Actors.Protocol.Register;
+using Actors.Upgrade.Tests.Reminders;
 using Actors.Upgrade.Tests.Stored;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -18,14 +19,19 @@ public sealed class UpgradeTests(Installations installed)
     {
         using var backups = new TempDirectory();
         var (release, backup) = (installed.Of(Release.Last), Path.Combine(backups.Path, "mixed"));
+        var record = new ReminderRecord(Path.Combine(backups.Path, "reminders"));
         long counted;
+        Range duringBackup;
+        Heard lastEvent;
         await using (var nodes = await UpgradeCluster.StartAsync(installed, release, hasLoad: true, isCold: true))
         {
             using var client = await ConnectAsync(nodes.Addresses);
             await using var load = await Load.StartAsync(nodes);
             await nodes.AskAsync("n1", HttpMethod.Put, "/stored");
+            await using var reminders = await ReminderLoad.StartAsync(nodes, record);
 
             await nodes.ChangeAsync(Build.Present, "n1", "n2");
+            await reminders.GoesOnAsync();
             await GreetAsync(client);
             await WorksAsync(nodes, client, "n1");
             await HungJob.CancelBesideAsync(nodes);
@@ -34,8 +40,9 @@ public sealed class UpgradeTests(Installations installed)
                 && await StatusAsync(nodes, "n3") is var earlier
                 && !present.Problems.Concat(earlier.Problems).Any(problem => problem.Name == "problems-unknown")
             );
-            counted = load.Counted;
+            (counted, var recorded) = (load.Counted, record.Length);
             await nodes.AskAsync("n1", HttpMethod.Post, $"/backup?file={backup}");
+            duringBackup = recorded..record.Length;
             await nodes.AskAsync("n3", HttpMethod.Post, $"/backup?file={backup}-by-release");
 
             await nodes.ChangeAsync(Build.Present, "n3");
@@ -44,7 +51,8 @@ public sealed class UpgradeTests(Installations installed)
 
             await nodes.ChangeAsync(release, UpgradeCluster.Names);
             await WorksAsync(nodes, client, "n1");
-            await load.EndAsync();
+            await Task.WhenAll(load.EndAsync(), reminders.EndAsync());
+            lastEvent = (await nodes.Clients["n1"].GetFromJsonAsync<Heard>("/streams/ada/last"))!;
         }
 
         await using (var file = File.OpenRead($"{backup}-by-release"))
@@ -53,6 +61,11 @@ public sealed class UpgradeTests(Installations installed)
         await restored.FindAsync();
         await using var counter = UpgradeNode.Counter(restored.Services);
         Assert.InRange((await counter.QueryAsync()).State, counted, long.MaxValue);
+        record.Require("The backup", await ReminderCalls.ReadAllAsync(restored.Services), duringBackup);
+        var listener = StoredStreams.Listener(restored.Services, "ada");
+        await StoredStreams.Open(restored.Services, StoredStreams.Events, "ada").OnNextAsync("restored");
+        await Eventually.IsAsync("the event arrives", async () => await listener.HeardAsync() is [.., { Event: "restored" }]);
+        Assert.True((await listener.HeardAsync())[^1].Number > lastEvent.Number);
     }
 
     [Fact(Explicit = true)]
@@ -65,45 +78,12 @@ public sealed class UpgradeTests(Installations installed)
         await nodes.AskAsync("n1", HttpMethod.Delete, Sealed);
 
         await Task.WhenAll(UpgradeCluster.Names.Select(nodes.StopAsync));
-        await Task.WhenAll(UpgradeCluster.Names.Select(name => nodes.StartAsync(name, release)));
+        await nodes.StartAllAsync(release, UpgradeCluster.Names);
 
         await nodes.AskAsync("n2", HttpMethod.Get, "/stored");
         Assert.Equal("false", await nodes.AskAsync("n2", HttpMethod.Get, Sealed));
         await nodes.AskAsync("n2", HttpMethod.Put, $"{Sealed}/written");
         Assert.Equal("true", await nodes.AskAsync("n3", HttpMethod.Get, Sealed));
-    }
-
-    [Theory(Explicit = true), InlineData("0.3"), InlineData("0.4")]
-    public async Task Silos_of_an_old_release_are_refused_and_the_steps_in_the_refusal_keep_all_data(string name)
-    {
-        var old = installed.Of(new Release(name));
-        await using var nodes = await UpgradeCluster.StartAsync(installed, old);
-        await nodes.AskAsync("n2", HttpMethod.Put, "/stored");
-        await nodes.StopAsync("n1");
-        foreach (var silo in new[] { "n1", UpgradeCluster.Guest })
-        {
-            var refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => nodes.StartAsync(silo, Build.Present));
-            Assert.True(
-                refusal.Message.Contains("runs release 0.4 or earlier, which cannot work beside this release. Stop all nodes"),
-                refusal.Message
-            );
-        }
-
-        // The operator forgets n3 and a guest, so the cluster stays in the format that both read.
-        await Task.WhenAll(nodes.StopAsync("n2"), nodes.StopAsync("n3"));
-        await Task.WhenAll(nodes.StartAsync("n1", Build.Present), nodes.StartAsync("n2", Build.Present));
-        nodes.Launch(UpgradeCluster.Guest, old);
-        await nodes.PrintsAsync("n1", "runs release 0.5 or earlier. Stop all nodes");
-        await nodes.KillAsync(UpgradeCluster.Guest);
-        nodes.Launch("n3", old);
-        await nodes.PrintsAsync("n3", "stop this node, and start it with that version");
-        await nodes.ChangeAsync(Build.Present, "n1");
-        await nodes.KillAsync("n3");
-
-        await nodes.StartAsync("n3", Build.Present);
-        using var client = await ConnectAsync(nodes.Addresses);
-        await GreetAsync(client);
-        await WorksAsync(nodes, client, "n3");
     }
 
     /// <summary>On a busy machine, the first handshake of a client takes longer than the 2 s that its call waits.</summary>

@@ -1,5 +1,3 @@
-using System.Runtime.CompilerServices;
-using Actors.Server.Reminders;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
@@ -29,21 +27,15 @@ internal static class ReminderCalls
             Task.WhenAll(changes.Select(change => ApplyAsync(app.ServiceProvider, change)))
         );
         app.MapGet("/reminders", () => ReadAllAsync(app.ServiceProvider));
-        app.MapGet("/reminders/rules", () => MachineRules.OfRemindersAsync(app.ServiceProvider));
-        app.MapPut("/reminders/conversion", (int? perSecond) => Pace(app.ServiceProvider, perSecond));
     }
 
-    /// <summary>All reminders, as Orleans' table has them.</summary>
+    /// <summary>The reminders of all users, as Orleans' table has them.</summary>
     public static async Task<List<UserReminder>> ReadAllAsync(IServiceProvider silo) =>
         [
             .. from row in (await silo.GetRequiredService<IReminderTable>().ReadRows(0, 0)).Reminders
+            where row.ReminderName == UserGrain.Name
             select new UserReminder($"{row.GrainId.Key}", row.StartAt, row.Period),
         ];
-
-    /// <summary>Slows the conversion down, which only tests can. Compiled only if it is called: 0.8 has no conversion.</summary>
-    [MethodImpl(MethodImplOptions.NoInlining)]
-    private static void Pace(IServiceProvider silo, int? perSecond) =>
-        silo.GetRequiredService<ReminderConversion>().RowsPerSecond = perSecond;
 
     private static async Task<ReminderOutcome> ApplyAsync(IServiceProvider silo, ReminderChange change)
     {

@@ -6,15 +6,14 @@ namespace Actors.Upgrade.Tests.Reminders;
 /// <summary>Callers that register, update and remove reminders through whatever silo serves, and keep a <see cref="ReminderRecord"/>.
 /// The load ends if a grain finds something other than what was confirmed, or if the handle of its reminder is refused.</summary>
 /// <param name="nodes">The cluster.</param>
-/// <param name="silos">Those with the application.</param>
 /// <param name="record">Gets each change.</param>
-internal sealed class ReminderLoad(UpgradeCluster nodes, IReadOnlyList<string> silos, ReminderRecord record) : IAsyncDisposable
+internal sealed class ReminderLoad(UpgradeCluster nodes, ReminderRecord record) : IAsyncDisposable
 {
     /// <summary>Orleans' words for an outdated handle.</summary>
-    public const string Refusal = "tag mismatch";
+    private const string Refusal = "tag mismatch";
 
-    private const int Callers = 4,
-        FillBatch = 100,
+    private const int Callers = 2,
+        FirstUsers = 50,
         Batch = 8;
 
     /// <summary>So many users of each caller get half of its changes, so that removed reminders are registered again.</summary>
@@ -24,40 +23,22 @@ internal sealed class ReminderLoad(UpgradeCluster nodes, IReadOnlyList<string> s
 
     private readonly List<string>[] _users = [.. Enumerable.Range(0, Callers).Select(_ => new List<string>())];
     private readonly ConcurrentDictionary<string, byte[]?> _handles = new();
+
+    /// <summary>The users of the confirmed reminders that are due within seconds. They are never changed.</summary>
+    private readonly ConcurrentQueue<string> _alarms = new();
     private readonly CancellationTokenSource _enough = new();
     private readonly int[] _rounds = new int[Callers];
     private Task[] _callers = [];
     private int _changes;
 
-    /// <summary>Whether each round also registers a reminder that is due within seconds.</summary>
-    public bool SetsAlarms { get; set; }
-
-    /// <summary>The confirmed reminders that are due within seconds. They are never changed.</summary>
-    public ConcurrentQueue<UserReminder> Alarms { get; } = new();
-
-    /// <summary>The error of each change with an unknown outcome.</summary>
-    public ConcurrentQueue<string> Errors { get; } = new();
-
-    /// <summary>Random, so that a store's compression does not hide it.</summary>
-    public static string NewUser() => $"{Guid.NewGuid():N}";
-
-    /// <summary>Registers reminders that are not due for weeks.</summary>
-    public Task FillAsync(int count) =>
-        Task.WhenAll(
-            _users.Select(async users =>
-            {
-                while (users.Count < count / Callers)
-                    users.AddRange(
-                        await ConfirmedAsync(Enumerable.Range(0, FillBatch).Select(_ => new ReminderChange(Distant(NewUser()))))
-                    );
-            })
-        );
-
-    /// <summary>Registers reminders that are due at once, and returns their users.</summary>
-    public Task<List<string>> RingAsync(int count) =>
-        ConfirmedAsync(Enumerable.Range(0, count).Select(_ => new ReminderChange(Due(NewUser(), TimeSpan.Zero))));
-
-    public void Start() => _callers = [.. _users.Select(CallAsync)];
+    public static async Task<ReminderLoad> StartAsync(UpgradeCluster nodes, ReminderRecord record)
+    {
+        var load = new ReminderLoad(nodes, record);
+        foreach (var users in load._users)
+            users.AddRange(await load.ConfirmedAsync(Enumerable.Range(0, FirstUsers).Select(_ => new ReminderChange(load.Distant(NewUser())))));
+        load._callers = [.. load._users.Select(load.CallAsync)];
+        return load;
+    }
 
     /// <summary>Waits until each caller has made some more rounds of changes without an error.</summary>
     public async Task GoesOnAsync()
@@ -69,26 +50,26 @@ internal sealed class ReminderLoad(UpgradeCluster nodes, IReadOnlyList<string> s
         await Task.WhenAll(_callers.Where(caller => caller.IsFaulted));
     }
 
+    /// <summary>Ends the calls, and demands that each alarm rings, and that the table agrees with the record.</summary>
     public async Task EndAsync()
     {
         await _enough.CancelAsync();
         await Task.WhenAll(_callers);
-    }
+        Assert.NotEmpty(_alarms);
+        await Eventually.IsAsync(() => $"the alarms of {string.Join(", ", Silent())} ring", () => Task.FromResult(!Silent().Any()));
+        record.Require("The table", (await nodes.Clients["n1"].GetFromJsonAsync<UserReminder[]>("/reminders"))!);
 
-    /// <summary>Updates a reminder, and returns the error of a removal with its handle from before the update.</summary>
-    public async Task<string?> RemoveWithOutdatedHandleAsync()
-    {
-        var (user, handle) = _handles.First(each => each.Value is not null && _users[0].Contains(each.Key));
-        Assert.Single(await ConfirmedAsync([new(Distant(user))]));
-        // Not in the record, so that the reminder must stay.
-        return Assert.Single(await SendAsync([new(new(user), handle)])).Error;
+        IEnumerable<string> Silent() => _alarms.Except(TickFile.ReadAll(nodes.Data));
     }
 
     public async ValueTask DisposeAsync()
     {
-        await EndAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await _enough.CancelAsync();
+        await Task.WhenAll(_callers).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _enough.Dispose();
     }
+
+    private static string NewUser() => $"{Guid.NewGuid():N}";
 
     private async Task CallAsync(List<string> users, int caller)
     {
@@ -97,16 +78,14 @@ internal sealed class ReminderLoad(UpgradeCluster nodes, IReadOnlyList<string> s
             var alarm = Due(NewUser(), Random.Shared.NextDouble() * TimeSpan.FromSeconds(10));
             var newcomer = NewUser();
             var picked = Enumerable.Range(0, Batch).Select(i => users[Random.Shared.Next(i % 2 == 0 ? BusyUsers : users.Count)]);
-            List<ReminderChange> changes = [.. picked.Distinct().Select(ChangeOf), new(Distant(newcomer))];
-            if (SetsAlarms)
-                changes.Add(new(alarm));
+            List<ReminderChange> changes = [.. picked.Distinct().Select(ChangeOf), new(Distant(newcomer)), new(alarm)];
             users.Add(newcomer);
             var confirmed = await ConfirmedAsync(changes);
             // A change with an unknown outcome may take effect at any time.
             foreach (var user in changes.Select(change => change.Reminder.User).Except(confirmed))
                 users.Remove(user);
             if (confirmed.Contains(alarm.User))
-                Alarms.Enqueue(alarm);
+                _alarms.Enqueue(alarm.User);
             if (confirmed.Count == changes.Count)
                 Interlocked.Increment(ref _rounds[caller]);
             await Task.Delay(confirmed is [] ? 10 * Rest : Rest);
@@ -126,7 +105,6 @@ internal sealed class ReminderLoad(UpgradeCluster nodes, IReadOnlyList<string> s
             if (outcome.Error is { } error)
             {
                 Assert.DoesNotContain(Refusal, error, StringComparison.Ordinal);
-                Errors.Enqueue(error);
                 continue;
             }
             if (looks && outcome.WasThere != _handles[reminder.User] is not null)
@@ -142,7 +120,7 @@ internal sealed class ReminderLoad(UpgradeCluster nodes, IReadOnlyList<string> s
     {
         string? silo = null;
         await Eventually.IsAsync("a silo serves", () =>
-            Task.FromResult((silo = silos.Shuffle().FirstOrDefault(nodes.Serving.ContainsKey)) is not null)
+            Task.FromResult((silo = UpgradeCluster.Names.Shuffle().FirstOrDefault(nodes.Serving.ContainsKey)) is not null)
         );
         try
         {

@@ -44,9 +44,6 @@ internal sealed class ReminderRecord(string path)
         );
     }
 
-    /// <summary>The users whose reminders are certainly removed.</summary>
-    public HashSet<string> Removed() => [.. from user in Allowed(^0..) where user.Value is [{ Period.Ticks: 0 }] select user.Key];
-
     /// <summary>Orleans computes the start from a due time, so the duration of the call adds to it.</summary>
     private static bool Matches(UserReminder asked, UserReminder found) =>
         asked.Period == found.Period && (found.StartAt - asked.StartAt).Duration() < Hang.OfWait;

@@ -12,7 +12,7 @@ public interface IUserGrain : IGrainWithStringKey
 /// <summary>A grain with one reminder.</summary>
 internal sealed class UserGrain(TickFile ticks) : Grain, IUserGrain, IRemindable
 {
-    private const string Name = "due";
+    public const string Name = "due";
 
     public async Task<bool> HasReminderAsync() => await this.GetReminder(Name) is not null;
 

@@ -4,6 +4,7 @@ using Actors.Log;
 using Actors.Log.KeyValues;
 using Actors.Log.Locks;
 using Actors.Log.Machines;
+using Actors.Server.Clustering;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.GrainDirectory;
 using Orleans.Storage;
@@ -135,6 +136,7 @@ internal sealed record StoredThing(
         )
         {
             Restored = "none",
+            NeedsMembership = true,
         },
         new(
             "reminder",
@@ -166,27 +168,33 @@ internal sealed record StoredThing(
     /// <summary>The first release that can store it.</summary>
     public string Since { get; init; } = "0.3";
 
+    /// <summary>Whether a silo with <c>AddWriteOnce</c> alone cannot have it.</summary>
+    public bool NeedsMembership { get; init; }
+
     /// <summary>What is found after a restore.</summary>
     public string Restored { get; init; } = Text;
 
     /// <summary>Stores all kinds that a release has, or those whose names begin with a text.</summary>
     public static async Task WriteAllAsync(Release release, IServiceProvider services, string kind = "")
     {
-        foreach (var thing in Of(release, kind))
+        foreach (var thing in Of(release, services, kind))
             await thing.WriteAsync(services);
     }
 
     /// <summary>Demands that all of them are there.</summary>
     public static Task FindAllAsync(Release release, IServiceProvider services, bool restored = false, string kind = "") =>
         Task.WhenAll(
-            Of(release, kind)
+            Of(release, services, kind)
                 .Select(async thing =>
                     Assert.Equal((thing.Kind, restored ? thing.Restored : thing.Text), (thing.Kind, await thing.FindAsync(services)))
                 )
         );
 
-    private static IEnumerable<StoredThing> Of(Release release, string kind) =>
-        s_all.Where(thing => release.Has(thing.Since) && thing.Kind.StartsWith(kind, StringComparison.Ordinal));
+    private static IEnumerable<StoredThing> Of(Release release, IServiceProvider services, string kind) =>
+        from thing in s_all
+        where release.Has(thing.Since) && thing.Kind.StartsWith(kind, StringComparison.Ordinal)
+        where !thing.NeedsMembership || services.GetService<IClusterOperator>() is not null
+        select thing;
 
     private static StoredThing State(string kind, string storage, string name, Cart cart) =>
         new(
