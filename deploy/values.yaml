@@ -36,7 +36,7 @@ tls:
 
 # The user and group of all pods. "auto" leaves both to the platform, as OpenShift demands. Set it before the first start.
 userId: 1654
-# Whether the nodes listen on IPv6 too. An image of 0.8 needs false if the kernel has no IPv6. Null means false, as in 0.8.
+# Whether the nodes listen on IPv6 too. Null means false.
 ipv6: true
 
 # Spreads the nodes evenly over at least three zones, and tells each node its zone. Kubernetes must copy the label

@@ -1,6 +1,5 @@
 # The checks of the Helm chart, for check. CHART names another chart than this folder's.
-chart=${CHART:-$PWD/..} kept=$PWD/../../tests/Actors.Upgrade.Tests/Releases
-released=$kept/0.9/chart.tgz earlier=$kept/0.8/chart.tgz
+chart=${CHART:-$PWD/..} released=$PWD/../../tests/Actors.Upgrade.Tests/Releases/0.9/chart.tgz
 first=(--set "tls.secret=certificates,backups.offsiteSecret=rclone")
 
 # release NAMESPACE [VALUES] [CHART]
@@ -112,7 +111,7 @@ chart_shrink() {
 
 chart_reinstall() {
   local from
-  for from in "$chart" "$released" "$earlier"; do
+  for from in "$chart" "$released"; do
     release "reinstall-$RANDOM" replicas=3 "$from"
     helm upgrade db "$from" --reuse-values --set replicas=5 > /dev/null
     claims 5
@@ -125,33 +124,14 @@ chart_reinstall() {
 }
 
 chart_released() {
-  local before step from
-  for from in "$released" "$earlier"; do
-    release "released-$RANDOM" replicas=4 "$from"
-    before=$(kubectl get statefulset/db deployment/db-follower -o 'jsonpath={..spec.template}')
-    upgrade zones=false
-    [ "$(kubectl get statefulset/db deployment/db-follower -o 'jsonpath={..spec.template}')" = "$before" ] || fail "the values of $from give other pods"
-    upgrade tls.trustBundle=trust,userId=2000,shareMachines=true,replicas=3,remove=db-3
-    helm get hooks db | grep -x "  name: db-remove" > /dev/null || fail "the hook has lost its name"
-  done
-  echo "With --reuse-values, a release of 0.9 or 0.8 keeps its pods, and takes the new values."
-
-  release released-stopped replicas=4 "$earlier"
-  claims 4
-  stop
-  refused "--set replicas=4" upgrade replicas=3,remove=db-3 $force
-
-  release released-stale restore.enabled=true "$earlier"
-  helm upgrade db "$earlier" --reuse-values --set replicas=4 > /dev/null
-  hooked upgrade db "$earlier" --reuse-values --set replicas=3,remove=db-3
-  serve
-  for step in : : stop; do
-    $step
-    hook=Failed upgrade zones=false $force
-    has "raise images.tool" cat "$work/notes"
-    expect "the jobs for the tool of 0.8" "" tasks
-  done
-  echo "The values of an earlier removal and restore give its tool no job, also in a stopped cluster."
+  local before
+  release released replicas=4 "$released"
+  before=$(kubectl get statefulset/db deployment/db-follower -o 'jsonpath={..spec.template}')
+  upgrade zones=false
+  [ "$(kubectl get statefulset/db deployment/db-follower -o 'jsonpath={..spec.template}')" = "$before" ] || fail "the released values give other pods"
+  upgrade tls.trustBundle=trust,userId=2000,shareMachines=true,replicas=3,remove=db-3
+  helm get hooks db | grep -x "  name: db-remove" > /dev/null || fail "the hook has lost its name"
+  echo "With --reuse-values, a release of the last chart keeps its pods, and takes the new values."
 }
 
 chart_storage() {
@@ -199,7 +179,7 @@ chart_nulls() {
     grep -A 1 '{ "Orleans"' "$work/rendered" | grep -vx -- -- | jq -e .Orleans > /dev/null || fail "$key=null renders settings that are no JSON"
     ! diff <(render "$all,$key=false" 2> /dev/null) "$work/rendered" > /dev/null || off+=" $key"
   done
-  for key in admissionPolicy rollout.enabled networkPolicy.enabled; do [[ "$off " == *" $key "* ]] || fail "$key=null does not mean false, as in 0.8"; done
+  for key in admissionPolicy rollout.enabled networkPolicy.enabled; do [[ "$off " == *" $key "* ]] || fail "$key=null does not mean false"; done
   echo "A null value is refused, or leaves no field empty."
 }
 

@@ -1,4 +1,4 @@
-{{- /* What Helm sees of the cluster, for guards.yaml, the notes, and what releases of 0.8 rely on. "helm template" sees nothing. */}}
+{{- /* What Helm sees of the cluster, for guards.yaml, the notes, and the names of jobs. "helm template" sees nothing. */}}
 
 {{- define "actors.liveSet" }}{{ lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name | toJson }}{{ end }}
 
@@ -26,36 +26,12 @@
       {{- $most = get $notes "actors/replicas" | int }}
     {{- else if eq (get $notes "actors/removed") (print .Release.Name "-" $replicas) }}
       {{- $most = $replicas }}
-    {{- else if $set }}
-      {{- /* The chart of 0.8 has noted no count. Its policy refuses any lower count but that of a removal. */}}
-      {{- $most = include "actors.named" . | empty | ternary 0 1 | add $replicas | int }}
     {{- end }}
     {{- range untilStep $replicas $most 1 }}
       {{- if include "actors.claimSize" (list $ .) }}{{ $voters = add1 . }}{{ end }}
     {{- end }}
   {{- end }}
   {{- max $voters $replicas }}
-{{- end }}
-
-{{- /*
-An exception to rendering from the values alone. A release of 0.8 may keep "remove" or "restore.enabled" from long ago, and pin a tool
-that cannot repeat these jobs. So a job with nothing to do is omitted in the first upgrade from 0.8, and while --reuse-values keeps its values.
-*/}}
-{{- define "actors.hasOldTool" }}
-  {{- $set := include "actors.liveSet" . | fromJson }}
-  {{- $isOld := or (not (dig "metadata" "annotations" "actors/replicas" "" $set)) (not (hasKey .Values.images "registry")) }}
-  {{- if and $set $isOld (or .Values.images.tool (not .Values.images.registry)) }}true{{ end }}
-{{- end }}
-
-{{- define "actors.omitsRemove" }}
-  {{- if and (include "actors.named" .) (include "actors.hasOldTool" .) (eq (include "actors.voters" . | int) (int .Values.replicas)) }}true{{ end }}
-{{- end }}
-
-{{- define "actors.omitsRestore" }}
-  {{- if and .Values.restore.enabled (include "actors.hasOldTool" .) }}
-    {{- $set := include "actors.liveSet" . | fromJson }}
-    {{- if or (dig "status" "readyReplicas" 0 $set) (not $set.spec.replicas) }}true{{ end }}
-  {{- end }}
 {{- end }}
 
 {{- /* The bytes of a quantity. Kubernetes stores 1.2Ti in thousandths, with the suffix m. */}}
@@ -68,7 +44,7 @@ that cannot repeat these jobs. So a job with nothing to do is omitted in the fir
   {{- divf $bytes (ternary 1000 1 (eq $unit "m")) | int64 }}
 {{- end }}
 
-{{- /* (list $ PLAIN HASHED HASH): whether a job can have its plain name, which scripts for 0.8 use. Only a visible cluster can tell. */}}
+{{- /* (list $ PLAIN HASHED HASH): whether a job can have its plain name, which the manual uses. Only a visible cluster can tell. */}}
 {{- define "actors.mayKeepName" }}
   {{- $jobs := lookup "batch/v1" "Job" (first .).Release.Namespace "" }}
   {{- $may := hasKey $jobs "items" }}

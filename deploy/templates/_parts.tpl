@@ -20,9 +20,6 @@
   {{- if eq (toString .Values.remove) (print .Release.Name "-" .Values.replicas) }}{{ .Values.remove }}{{ end }}
 {{- end }}
 
-{{- /* The node that this release has a hook for, if any. */}}
-{{- define "actors.removed" }}{{ if not (include "actors.omitsRemove" .) }}{{ include "actors.named" . }}{{ end }}{{ end }}
-
 {{- /* What the values restore; empty if nothing. */}}
 {{- define "actors.restored" }}{{ if .Values.restore.enabled }}{{ .Values.restore.options | default list | toJson }}{{ end }}{{ end }}
 
@@ -30,7 +27,7 @@
 { accessModes: [ReadWriteOnce], resources: { requests: { storage: {{ .size }} } }{{ with .class }}, storageClassName: {{ quote . }}{{ end }} }
 {{- end }}
 
-{{- /* A patch for the securityContext of a pod. Values of 0.8 lack the key. */}}
+{{- /* A patch for the securityContext of a pod. The key may be null. */}}
 {{- define "actors.user" }}
   {{- $id := .Values.userId | default 1654 }}
   {{- $id = ternary nil (int $id) (kindIs "string" $id) }}

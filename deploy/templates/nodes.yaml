@@ -2,7 +2,7 @@
 metadata:
   name: {{ .Release.Name }}
   namespace: {{ quote .Release.Namespace }}
-  annotations: { actors/removed: {{ include "actors.removed" . | quote }}, actors/replicas: {{ quote .Values.replicas }} }
+  annotations: { actors/removed: {{ include "actors.named" . | quote }}, actors/replicas: {{ quote .Values.replicas }} }
 spec:
   serviceName: {{ .Release.Name }}
   replicas: {{ .Values.replicas }}

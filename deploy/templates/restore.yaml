@@ -41,6 +41,6 @@ spec:
   template: {{ toJson $pod }}
 {{- end }}
 
-{{- if and .Values.restore.enabled (not (include "actors.omitsRestore" .)) }}
+{{- if .Values.restore.enabled }}
 {{ include "actors.job" (list . "restore" (include "actors.restore" . | fromYaml)) }}
 {{- end }}

@@ -12,7 +12,7 @@ spec:
 {{- end }}
 
 {{- define "actors.remove" }}
-{{- $node := include "actors.removed" . }}
+{{- $node := include "actors.named" . }}
 {{- $pod := include "actors.commands" (list . (list (list "remove" $node))) | fromYaml }}
 {{- $gone := dict "name" "ACTORS_UNLESS_GONE" "value" (printf "%s.%s." $node (include "actors.domain" .)) }}
 {{- include "actors.merge" (list (first $pod.spec.containers) (dict "env" (list $gone))) }}
@@ -28,7 +28,7 @@ spec:
 # Adds the nodes that the cluster lacks. Not a hook: with --wait, a hook would wait for the new pods, which are ready only after this job.
 {{ include "actors.job" (list . "add" (include "actors.add" . | fromYaml)) }}
 {{- end }}
-{{- if include "actors.removed" . }}
+{{- if include "actors.named" . }}
 ---
 # If the cluster refuses, the upgrade fails before the pod ends. Once the pod is gone, the job needs no cluster.
 {{ include "actors.job" (list . "remove" (include "actors.remove" . | fromYaml)) }}

@@ -9,7 +9,7 @@ spec:
       terminationGracePeriodSeconds: 360
       containers:
         - name: silo
-          # Servers before 0.8 ignore the query. For an application, use the path /health/rollout.
+          # For an application, use the path /health/rollout.
           readinessProbe: { httpGet: { path: "/health/ready?rollout=1&wait=300" } }
           lifecycle:
             # For an application that serves plain HTTP, remove the scheme.
