@@ -9,7 +9,7 @@ namespace Actors.Bench.Against;
 internal sealed record KeptRelease(string Bench, string Node)
 {
     /// <summary>The release in the figures of the benchmarks' page. If you raise it, measure those sections again.</summary>
-    public const string Last = "0.8";
+    public const string Last = "0.9";
 
     /// <summary>The same programs of this build.</summary>
     public static KeptRelease Present { get; } = new(typeof(KeptRelease).Assembly.Location, BenchOptions.Node);

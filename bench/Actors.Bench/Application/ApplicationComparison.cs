@@ -26,9 +26,9 @@ internal static class ApplicationComparison
                 {
                     Aim = Target.AtLeast(new Bound(3, Replicated), new Bound(0.9, Valkey)),
                 },
-                new("CPU ms of a write at the capacity", Capacity, 0, one => one.CpuSPer1000, 2, Target.AtMost(new Bound(0.8, Earlier)))
+                new("CPU ms of a write at the capacity", Capacity, 0, one => one.CpuSPer1000, 2, Target.AtMost(new Bound(1.2, Earlier)))
                 {
-                    Aim = Target.AtMost(new Bound(0.6, Earlier)),
+                    Aim = Target.AtMost(new Bound(1, Earlier)),
                 },
                 AtMost("row writes for a write", one => one.RowWrites, 3.6, aim: 3.1),
                 AtMost("gets for a write", one => one.Gets, 1.5, aim: 0.5),

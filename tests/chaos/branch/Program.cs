@@ -47,8 +47,6 @@ if (settings.GetValue<TimeSpan?>("AdoptWithin") is { } within)
         o.ShouldRetry = (_, _) => DateTimeOffset.UtcNow.AddSeconds(1);
     });
 }
-if (settings.GetValue<double?>("ConversionRate") is { } rate)
-    SlowConversion.StatesPerSecond(null) = rate;
 
 var app = builder.Build();
 app.MapBank();
