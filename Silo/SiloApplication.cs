@@ -76,7 +76,6 @@ internal static class SiloApplication
             OpenAddresses.RefuseHttp(settings, application.Urls);
             await nodes.StartAsync(application.Lifetime.ApplicationStopping);
             await application.Services.GetRequiredService<ServedMachines>().ReadAsync().WaitAsync(application.Lifetime.ApplicationStopping);
-            application.Services.GetRequiredService<EarlierSpellings>().Begin();
             await Welcome.PrintAsync(settings, nodes.All, application.Urls, application.Services.GetRequiredService<OwnMachine>());
             await ServerProcess.ServeAsync(application.Lifetime.ApplicationStopping);
         }

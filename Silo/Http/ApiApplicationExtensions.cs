@@ -40,7 +40,6 @@ internal static class ApiApplicationExtensions
             time: services.GetRequiredService<TimeProvider>(),
             loggers: services.GetRequiredService<ILoggerFactory>()
         ));
-        builder.Services.AddSingleton<EarlierSpellings>();
         builder.Services.AddSingleton(services => new UserList(
             services.GetRequiredService<IRegisters>(),
             settings.Users,

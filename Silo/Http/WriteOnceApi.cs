@@ -33,8 +33,7 @@ internal static class WriteOnceApi
     private static Func<EndpointFilterInvocationContext, EndpointFilterDelegate, ValueTask<object?>>[] FiltersOf(string[] route) =>
         route switch
         {
-            ["registers", ..] => [RequireNodeExtensions.RequireAsync],
-            ["kv" or "locks", ..] => [RequireNodeExtensions.RequireAsync, EarlierSpellings.CopyAsync],
+            ["registers" or "kv" or "locks", ..] => [RequireNodeExtensions.RequireAsync],
             ["cluster"] => [],
             [_, "backups" or "restores", ..] => [(call, next) => RequireLoginAsync(call, next, DemoProblems.NoBackup)],
             [_, "replace", ..] => [(call, next) => RequireLoginAsync(call, next, DemoProblems.NotReplaceable)],

@@ -9,9 +9,6 @@ public static class DemoKeys
     internal const string Orders = "orders/",
         UserOfTheDay = "user-of-the-day/";
 
-    /// <summary>Decided once the cluster has copied the names with %2F that builds without epochs made. No order has such an id.</summary>
-    public static RegisterKey Spellings { get; } = new($"{Orders}%2F");
-
     /// <summary>Which code may write which registers of the demo.</summary>
     public static KeySpace Space { get; } = new(Orders, UserOfTheDay);
 }

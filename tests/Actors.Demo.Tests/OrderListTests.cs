@@ -28,7 +28,7 @@ public sealed class OrderListTests
         _registers.Put("orders/null", "null");
         _registers.Put("orders/text", "no JSON");
         _registers.Put("orders/other", await _registers.TextAsync("orders/good"));
-        _registers.Put(DemoKeys.Spellings.Value, "{}");
+        _registers.Put("orders/%2F", "{}");
         Assert.Equal("good:Pending", await ListAsync(null, 10));
     }
 

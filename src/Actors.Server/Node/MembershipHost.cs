@@ -190,15 +190,6 @@ internal sealed class MembershipHost : ISiloMembership
             Settings.Time
         );
 
-    /// <summary>Whether a build without epochs has set up the cluster. Such a build recorded first starts in another form.</summary>
-    /// <exception cref="ClusteringException">No quorum answers.</exception>
-    public async Task<bool> WasSetUpWithoutEpochsAsync(CancellationToken cancellationToken)
-    {
-        var registers = Paxos.Identity;
-        var starts = await Task.WhenAll(Identity.Nodes.Select(node => registers.ReadAsync(NodeKeys.Start(node, 1), cancellationToken)));
-        return starts.Any(start => start is not null && StartRecord.VotesUnopened(start));
-    }
-
     /// <exception cref="ClusteringException">The cluster has no data to back up yet, or no quorum answers.</exception>
     private async Task<Guid> IdentifyAsync()
     {
