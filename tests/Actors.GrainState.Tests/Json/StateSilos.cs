@@ -179,9 +179,9 @@ internal sealed class StateSilos : IDisposable
 
     private static Assembly Load(string version, string file)
     {
-        using var release = ZipFile.OpenRead(Path.Combine(AppContext.BaseDirectory, "Golden", $"actors-{version}.zip"));
+        using var release = ZipFile.OpenRead(Path.Combine(AppContext.BaseDirectory, "Golden", "serializers.zip"));
         using var bytes = new MemoryStream();
-        release.GetEntry(file)!.Open().CopyTo(bytes);
+        release.GetEntry($"{version}/{file}")!.Open().CopyTo(bytes);
         bytes.Position = 0;
         // With attributes of its own, Orleans does not take it for a part of the silos.
         var context = new AssemblyLoadContext(version);
