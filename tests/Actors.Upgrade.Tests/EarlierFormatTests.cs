@@ -3,7 +3,7 @@ using Actors.Upgrade.Tests.Keeping;
 
 namespace Actors.Upgrade.Tests;
 
-/// <summary>Real processes of this build and of the last release, on stores of format 15.</summary>
+/// <summary>Real processes of this build and of the last release, on stores of earlier formats.</summary>
 [Collection(nameof(Installations))]
 public sealed class EarlierFormatTests(Installations installed)
 {
@@ -23,8 +23,8 @@ public sealed class EarlierFormatTests(Installations installed)
 
         var refusal = await RefusalOfAsync(nodes.StartAsync("n3", Build.Present));
 
-        Assert.Contains($"format {Earlier}", refusal, StringComparison.Ordinal);
-        Assert.Contains("Stop all", refusal, StringComparison.Ordinal);
+        Assert.Contains($"runs an earlier release below format {Present}", refusal, StringComparison.Ordinal);
+        Assert.Contains("Stop all silos, and start them with this release", refusal, StringComparison.Ordinal);
         // The refused node is needed for a majority, and reads no later format.
         var old = release with { Format = Earlier };
         await nodes.StartAsync("n3", old);
@@ -43,6 +43,36 @@ public sealed class EarlierFormatTests(Installations installed)
         await nodes.StopAsync("n1");
         await ServesAsync(nodes, "n3", Present);
         await nodes.AskAsync("n3", HttpMethod.Get, "/stored");
+    }
+
+    [Fact(Explicit = true)]
+    public async Task With_AddWriteOnce_alone_a_starting_node_refuses_running_nodes_of_the_release_which_then_use_its_store()
+    {
+        var (release, port) = (installed.Of(Release.Last), FreePorts.One());
+        using var data = KeptCluster.Alone.Unpack(new Release("0.9"));
+        List<NodeProcess> processes = [];
+        try
+        {
+            Assert.Contains(NodeProcess.Serving, await StartAsync(release, "n1", "n2"), StringComparison.Ordinal);
+
+            var refusal = await StartAsync(Build.Present, "n3");
+
+            Assert.Contains($"runs an earlier release below format {Present}", refusal, StringComparison.Ordinal);
+            await processes[0].ExitAsync();
+            Assert.Contains(NodeProcess.Serving, await StartAsync(release, "n1", "n3"), StringComparison.Ordinal);
+        }
+        finally
+        {
+            await Task.WhenAll(processes.Select(process => process.KillAsync()));
+        }
+
+        async Task<string> StartAsync(Build build, params string[] names)
+        {
+            var process = new NodeProcess(build.Path, ["alone", data.Path, $"{port}", .. names]);
+            processes.Add(process);
+            await Eventually.IsAsync(() => process.HasStopped || process.Output.Contains(NodeProcess.Serving));
+            return string.Join('\n', process.Output);
+        }
     }
 
     private static async Task<string> RefusalOfAsync(Task start) => (await Assert.ThrowsAsync<InvalidOperationException>(() => start)).Message;

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using Actors.Upgrade.Tests.Stored;
 
 namespace Actors.Upgrade.Tests;
 
@@ -7,6 +8,8 @@ namespace Actors.Upgrade.Tests;
 /// <see cref="Installations"/>.</summary>
 internal sealed class NodeProcess
 {
+    public const string Serving = "The silos serve.";
+
     private const string Stopped = "The silo has stopped.";
 
     private static readonly TimeSpan StopsWithin = TimeSpan.FromSeconds(40);
@@ -43,6 +46,14 @@ internal sealed class NodeProcess
             await UpgradeNode.RunAsync(arguments.Split('\t'));
             Console.WriteLine(Stopped);
         }
+    }
+
+    /// <summary>Inside the process: runs silos with <c>AddWriteOnce</c> alone, until <see cref="ExitAsync"/>.</summary>
+    public static async Task ServeAloneAsync(string data, int port, string[] names)
+    {
+        await using var application = await StoredApplication.StartAloneAsync(data, port, names);
+        Console.WriteLine(Serving);
+        await Console.In.ReadToEndAsync();
     }
 
     /// <param name="arguments">Those of <see cref="UpgradeNode.RunAsync"/>.</param>

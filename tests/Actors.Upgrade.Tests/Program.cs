@@ -1,3 +1,4 @@
+using System.Globalization;
 using Actors.Upgrade.Tests;
 using Actors.Upgrade.Tests.Keeping;
 using Xunit.Runner.InProc.SystemConsole;
@@ -10,6 +11,9 @@ switch (args)
         return 0;
     case ["nodes"]:
         await NodeProcess.ServeAsync();
+        return 0;
+    case ["alone", var data, var port, .. var names]:
+        await NodeProcess.ServeAloneAsync(data, int.Parse(port, CultureInfo.InvariantCulture), names);
         return 0;
     case ["keep", var release, var source, var kept]:
         await Keeper.KeepAsync(new Release(release), source, kept);

@@ -14,7 +14,7 @@ internal sealed partial class ConversionJob(NodeStore store, Scheduler scheduler
     private const string Subject = "conversion of the store";
 
     /// <summary>The writes are not synced, so their time does not show the load on the disk.</summary>
-    private static readonly double? StatesPerSecond = 32_000;
+    private const double StatesPerSecond = 32_000;
 
     private static readonly TimeSpan LogInterval = TimeSpan.FromMinutes(1);
 

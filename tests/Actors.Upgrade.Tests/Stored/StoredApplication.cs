@@ -52,11 +52,17 @@ internal sealed class StoredApplication : IAsyncDisposable
 
     /// <summary>Starts three silos with <c>AddWriteOnce</c> alone, on Orleans' membership for development.</summary>
     /// <param name="data">The directory that has the directory of each node.</param>
-    public static async Task<StoredApplication> StartAloneAsync(string data)
+    public static Task<StoredApplication> StartAloneAsync(string data) => StartAloneAsync(data, FreePorts.One(), UpgradeCluster.Names);
+
+    /// <summary>Starts some of these silos.</summary>
+    /// <param name="data">The directory that has the directory of each node.</param>
+    /// <param name="port">That of n1, which has the membership.</param>
+    /// <param name="names">The nodes to start.</param>
+    public static async Task<StoredApplication> StartAloneAsync(string data, int port, IEnumerable<string> names)
     {
-        var primary = new IPEndPoint(IPAddress.Loopback, FreePorts.One());
+        var primary = new IPEndPoint(IPAddress.Loopback, port);
         // Streams, schedules and feeds are left to the other clusters.
-        var application = new StoredApplication(Release.First, UpgradeCluster.Names, ConfigureAlone, restored: false);
+        var application = new StoredApplication(Release.First, names, ConfigureAlone, restored: false);
         await application.StartAsync();
         return application;
 
