@@ -11,7 +11,6 @@ using Actors.Silo.Http.Pages;
 using Actors.Silo.Http.Problems;
 using Actors.Silo.Http.Targets;
 using Actors.Silo.Http.Users;
-using Actors.Silo.Nodes;
 
 namespace Actors.Silo.Http;
 

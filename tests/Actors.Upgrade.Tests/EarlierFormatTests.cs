@@ -75,7 +75,8 @@ public sealed class EarlierFormatTests(Installations installed)
         }
     }
 
-    private static async Task<string> RefusalOfAsync(Task start) => (await Assert.ThrowsAsync<InvalidOperationException>(() => start)).Message;
+    private static async Task<string> RefusalOfAsync(Task start) =>
+        (await Assert.ThrowsAsync<InvalidOperationException>(() => start)).Message;
 
     private static async Task ServesAsync(UpgradeCluster nodes, string name, int format)
     {

@@ -94,7 +94,10 @@ public sealed class KeptClustersTests
         using var data = KeptCluster.Reminders.Unpack(release);
         await using var application = await StoredApplication.StartAsync(release, data.Path);
 
-        Assert.Equal(await File.ReadAllLinesAsync(ManyReminders.RecordIn(data.Path)), await ManyReminders.ReadAllAsync(application.Services));
+        Assert.Equal(
+            await File.ReadAllLinesAsync(ManyReminders.RecordIn(data.Path)),
+            await ManyReminders.ReadAllAsync(application.Services)
+        );
     }
 
     [Theory(Explicit = true, Timeout = Hang.AfterMs), InlineData("0.4"), InlineData("0.8")]

@@ -8,7 +8,7 @@ internal static class Keeper
 {
     private const string Written = "All is written.";
 
-    /// <summary>Copies the API of a release whose assemblies are kept already, and has these write each <see cref="KeptCluster"/>.</summary>
+    /// <summary>Copies the API of a release whose assemblies are kept, and has these write each <see cref="KeptCluster"/>.</summary>
     /// <param name="release">The one to keep.</param>
     /// <param name="source">Its folder <c>src</c>, which is built.</param>
     /// <param name="kept">The directory for all that is kept of it.</param>

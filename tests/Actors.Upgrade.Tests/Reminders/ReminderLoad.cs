@@ -35,7 +35,9 @@ internal sealed class ReminderLoad(UpgradeCluster nodes, ReminderRecord record) 
     {
         var load = new ReminderLoad(nodes, record);
         foreach (var users in load._users)
-            users.AddRange(await load.ConfirmedAsync(Enumerable.Range(0, FirstUsers).Select(_ => new ReminderChange(load.Distant(NewUser())))));
+            users.AddRange(
+                await load.ConfirmedAsync(Enumerable.Range(0, FirstUsers).Select(_ => new ReminderChange(load.Distant(NewUser()))))
+            );
         load._callers = [.. load._users.Select(load.CallAsync)];
         return load;
     }

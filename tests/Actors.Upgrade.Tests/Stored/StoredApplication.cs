@@ -158,9 +158,7 @@ internal sealed class StoredApplication : IAsyncDisposable
     private static void AddFeatures(ISiloBuilder silo, Release release, string data)
     {
         silo.Services.AddSmallCaches().AddSingleton(new TickFile(data));
-        silo.UseWriteOnceReminders()
-            .AddWriteOnceJournalStorage()
-            .AddWriteOnceGrainStorage(StoredThing.Binary);
+        silo.UseWriteOnceReminders().AddWriteOnceJournalStorage().AddWriteOnceGrainStorage(StoredThing.Binary);
         silo.Services.AddOptions<Server.Hosting.WriteOnceGrainStorageOptions>(StoredThing.Binary)
             .Configure<Orleans.Serialization.Serializer>(
                 (options, serializer) => options.GrainStorageSerializer = new OrleansGrainStorageSerializer(serializer)

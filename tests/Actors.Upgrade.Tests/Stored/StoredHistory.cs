@@ -36,7 +36,12 @@ internal static class StoredHistory
         await enough.CancelAsync();
         await following.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-        var revert = new StateRevert { States = "draft", Backups = ChainIn(data), To = beforeEdits };
+        var revert = new StateRevert
+        {
+            States = "draft",
+            Backups = ChainIn(data),
+            To = beforeEdits,
+        };
         await application.Operator.RevertStatesAsync(revert, UndoFileIn(data));
         Assert.Equal(Reverted, await FindDraftsAsync(application));
 
