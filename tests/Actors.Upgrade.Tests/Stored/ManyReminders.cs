@@ -21,16 +21,16 @@ internal static class ManyReminders
         await using var application = await StoredApplication.StartAsync(release, data);
         var (table, grains) = (Table(application.Services), application.Services.GetRequiredService<IGrainFactory>());
         var callers = new ParallelOptions { MaxDegreeOfParallelism = 400 };
-        await Parallel.ForAsync(0, Count, callers, async (number, _) => await table.UpsertRow(Reminder(number, days: 1)));
+        await Parallel.ForAsync(0, Count, callers, async (number, token) => await table.UpsertRow(Reminder(number, days: 1), token));
         var period = TimeSpan.FromDays(36_500);
         for (var number = 0; number < Ticked; number++)
             await grains.GetGrain<IUserGrain>($"early-{number}").RegisterAsync(DateTime.UtcNow.AddSeconds(10), period);
         await Eventually.IsAsync("the first ticks are delivered", () => Task.FromResult(TickFile.ReadAll(data).Count == Ticked));
-        await Parallel.ForAsync(0, Count / 10, callers, async (number, _) =>
+        await Parallel.ForAsync(0, Count / 10, callers, async (number, token) =>
         {
-            await table.UpsertRow(Reminder(number, days: 2));
+            await table.UpsertRow(Reminder(number, days: 2), token);
             var removed = Reminder(Count + number, days: 3);
-            Assert.True(await table.RemoveRow(removed.GrainId, removed.ReminderName, (await table.UpsertRow(removed))!));
+            Assert.True(await table.RemoveRow(removed.GrainId, removed.ReminderName, (await table.UpsertRow(removed, token))!, token));
         });
         var rows = await ReadAllAsync(application.Services);
         Assert.Equal(Count + Ticked, rows.Count);
