@@ -27,7 +27,7 @@ internal sealed class NodeChecks(ClusterMembers members, IReadOnlyList<NodeDescr
         if (found.NotVotingReason is null)
             return $"{node} votes: its stores are not lost.";
         return found.IsFresh
-            ? _kinds.ProblemOfHeir(node, found.Stores)
+            ? ProblemOfHeir(found)
             : $"The stores of {node} are not new. If the node is starting or waits for other nodes, keep its data and wait. Only if its "
                 + "stores are damaged, incomplete or outdated, stop the node, move its data directory aside, start the node, and retry. "
                 + $"{node} does not vote: {found.NotVotingReason}";
@@ -46,9 +46,7 @@ internal sealed class NodeChecks(ClusterMembers members, IReadOnlyList<NodeDescr
             return $"{node} names no zone, and this cluster has zones: "
                 + $"{string.Join(", ", members.Zones.Values.Distinct().Order(StringComparer.Ordinal))}. Start it with Zone or --zone, "
                 + "and retry.";
-        return newcomer.IsTooOld
-            ? FormatRange.TooOld(node)
-            : newcomer.Formats!.RefusalOfStored(format) ?? _kinds.ProblemOfHeir(node, newcomer.Stores);
+        return newcomer.IsTooOld ? FormatRange.TooOld(node) : newcomer.Formats!.RefusalOfStored(format) ?? ProblemOfHeir(newcomer);
     }
 
     /// <summary>Why the removal of a node could never settle; null if it can.</summary>
@@ -75,6 +73,13 @@ internal sealed class NodeChecks(ClusterMembers members, IReadOnlyList<NodeDescr
             ? $"{DoNotVote(silent)} Bring all nodes back first: nodes inherit from each other during the change, and if the disk of "
                 + "another one is lost too, what only the lost stores held is lost permanently."
         : _kinds.ProblemOfOthers(except);
+
+    /// <summary>An heir must apply its sources' purges, or it retries without end. One node that cannot purge prevents them.</summary>
+    private string? ProblemOfHeir(NodeDescription heir) =>
+        heir.Details?.CanPurge is false && Others([heir.Node]).All(other => other.Details?.CanPurge is true)
+            ? $"The store of {heir.Node} cannot purge cleared states, which this cluster does, so the node could not inherit. "
+                + $"Start {heir.Node} with an empty RocksDbRegisterStore, and retry."
+            : _kinds.ProblemOfHeir(heir.Node, heir.Stores);
 
     /// <summary>The nodes that do not vote, or that other nodes cannot reach.</summary>
     private List<string> Silent(string[] except) => [.. members.Nodes.Keys.Except(except).Except(ProbeVerdict.SoundAmong(Others(except)))];

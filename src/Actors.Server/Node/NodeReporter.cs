@@ -112,6 +112,7 @@ internal sealed class NodeReporter(
         {
             Jobs = settings.Scheduler.List() is [_, ..] jobs ? jobs : null,
             Scrub = FindScrub(),
+            CanPurge = store.Others.FirstOrDefault(other => other.Name == StoreIds.Registers)?.CanPurge,
             Probes = FindProbes(),
             Acceptors = FindAcceptors() is { } view ? new(view.Problem, view.Incarnation, view.StoreId, view.DiskAlmostFull) : null,
         };

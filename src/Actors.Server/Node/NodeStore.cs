@@ -35,6 +35,8 @@ internal sealed class NodeStore(RegisterStoreFactory open, IOptions<SiloOptions>
 
     public bool TakesBackup => RestoreRecord.IsMissing(Opened());
 
+    public bool? CanPurge => _store?.CanPurge;
+
     /// <summary>Returns the open store, which the caller owns from now on.</summary>
     /// <exception cref="StoreException">The store cannot be opened.</exception>
     public IRegisterStore Take()

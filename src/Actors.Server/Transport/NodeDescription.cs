@@ -170,6 +170,10 @@ internal sealed record NodeDetails(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public AcceptorsReport? Acceptors { get; init; }
 
+    /// <summary>Whether the store of the application's registers can purge; null without an open one, and from 0.9.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? CanPurge { get; init; }
+
     /// <summary>The version of this process.</summary>
     public static string? ThisVersion { get; } =
         typeof(NodeDetails).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion;

@@ -41,7 +41,7 @@ public sealed class AllJobsTests : IAsyncDisposable
         await RestartAsync(Old[random.Next(1, 3)], () => Task.WhenAll(states.Select(state => state.WriteAsync("expires"))));
         _nodes.Extend("n4");
         var joining = _nodes.StartAsync("n4", Build("n4", failures: random.Next(2, 6)));
-        await Eventually.IsAsync("n4 is added", async () => await Operator.AddAsync("n4", _nodes.Nodes["n4"]) is null);
+        await ChangeSteps.UntilAcceptedAsync(() => Operator.AddAsync("n4", _nodes.Nodes["n4"]));
         await joining;
         Saturate("n4");
         await RestartAsync(Old[random.Next(3)], () => Task.CompletedTask);

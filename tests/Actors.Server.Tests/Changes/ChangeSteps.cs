@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text;
+using System.Text.RegularExpressions;
 using Actors.Protocol.Register;
 using Actors.Server.Clustering;
 using Actors.Server.Node;
@@ -30,24 +31,31 @@ internal static class ChangeSteps
         await SettledAsync(nodes[driver]);
     }
 
-    public static Task UntilAcceptedAsync(Func<Task<string?>> change)
+    public static async Task UntilAcceptedAsync(Func<Task<string?>> change)
     {
-        string? refusal = null;
-        return Eventually.IsAsync(() => $"the change is accepted ({refusal})", async () => (refusal = await TryAsync()) is null);
+        if (await AnswerAsync(change) is { } refusal)
+            Assert.Fail(refusal);
+    }
 
-        // After a timeout the outcome is unknown, and an operator repeats the command.
-        async Task<string?> TryAsync()
+    /// <summary>The first refusal that is not temporary; null if the change is accepted.</summary>
+    public static async Task<string?> AnswerAsync(Func<Task<string?>> change)
+    {
+        string? answer = null;
+        await Eventually.IsAsync(() => $"the change is accepted or refused ({answer})", IsAnsweredAsync);
+        return answer;
+
+        async Task<bool> IsAnsweredAsync()
         {
             try
             {
-                var answer = await change();
-                if (answer is not null)
-                    Assert.Matches(Temporary, answer);
-                return answer;
+                answer = await change();
+                return answer is null || !Regex.IsMatch(answer, Temporary);
             }
             catch (ClusteringException timeout) when (timeout.InnerException is OperationCanceledException)
             {
-                return timeout.Message;
+                // The outcome is unknown, and an operator repeats the command.
+                answer = timeout.Message;
+                return false;
             }
         }
     }

@@ -56,7 +56,7 @@ public sealed class CleanerTests : IAsyncDisposable
         _nodes.Extend("n4");
         FailingStore? heir = null;
         var joining = _nodes.StartAsync("n4", Build("n4", store => heir = new FailingStore(store, NodeKeys.OwnInheritance, times: 5)));
-        await Eventually.IsAsync("n4 is added", async () => await Operator.AddAsync("n4", _nodes.Nodes["n4"], false, Token) is null);
+        await ChangeSteps.UntilAcceptedAsync(() => Operator.AddAsync("n4", _nodes.Nodes["n4"], false, Token));
         await joining;
         await Eventually.IsAsync("n4 has failed for a while", () =>
         {
@@ -91,7 +91,7 @@ public sealed class CleanerTests : IAsyncDisposable
         Assert.Contains("is an older copy", (await Assert.ThrowsAsync<BadHttpRequestException>(() => stores.ReadPageAsync(late))).Message);
 
         // They take the same registers back, and have forgotten nothing.
-        await Eventually.IsAsync("n4 is removed", async () => await Operator.RemoveAsync("n4", false, Token) is null);
+        await ChangeSteps.UntilAcceptedAsync(() => Operator.RemoveAsync("n4", false, Token));
         await Eventually.IsAsync("all have inherited", () => Task.FromResult(Old.All(node => HeldBy(node).Count() == Keys.Length)));
         foreach (var key in Keys)
             Assert.Equal(ValueOf(key), await DecideAsync(key, "another value"));

@@ -46,12 +46,12 @@ public sealed class ColocatedStateTests
 
         nodes.Extend("n4");
         var joining = nodes.StartAsync("n4", Build(nodes, "n4", options => options.Join = true));
-        await Eventually.IsAsync("n4 is added", async () => await cluster.AddAsync("n4", nodes.Nodes["n4"], false, Token) is null);
+        await ChangeSteps.UntilAcceptedAsync(() => cluster.AddAsync("n4", nodes.Nodes["n4"], false, Token));
         await joining;
         await AreOnlyOnAcceptorsAsync(nodes);
         await AddAsync(nodes, "n4", expected: 3);
 
-        await Eventually.IsAsync("n4 is removed", async () => await cluster.RemoveAsync("n4", false, Token) is null);
+        await ChangeSteps.UntilAcceptedAsync(() => cluster.RemoveAsync("n4", false, Token));
         await Eventually.IsAsync("the layout has three nodes", () => Task.FromResult(Host(nodes, "n1").Nodes.Count == 3));
         await AreOnlyOnAcceptorsAsync(nodes);
         await AddAsync(nodes, "n3", expected: 4);

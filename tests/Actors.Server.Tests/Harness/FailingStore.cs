@@ -13,6 +13,9 @@ internal sealed class FailingStore(IRegisterStore store, RegisterKey fails, int 
     public Guid StoreId => store.StoreId;
     public long Sequence => store.Sequence;
 
+    /// <summary>False as in a store that an application has written.</summary>
+    public bool CanPurge { get; init; } = store.CanPurge;
+
     public AcceptorState Read(RegisterKey key) => store.Read(key);
 
     public StorePage ReadPage(RegisterKey? after, int bytesMax) => store.ReadPage(after, bytesMax);
@@ -32,6 +35,9 @@ internal sealed class FailingStore(IRegisterStore store, RegisterKey fails, int 
     }
 
     public void Trim(SlotKey below) => store.Trim(below);
+
+    public void Purge(IReadOnlyList<string> logs, IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> records) =>
+        store.Purge(logs, records);
 
     public void Reopen() => store.Reopen();
 

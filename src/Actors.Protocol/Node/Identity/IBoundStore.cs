@@ -24,4 +24,7 @@ internal interface IBoundStore
     /// <summary>Whether the store accepts a backup: it holds no decision yet, or a restore is in progress.</summary>
     /// <exception cref="StoreException">The store cannot be read.</exception>
     bool TakesBackup => false;
+
+    /// <summary>See <see cref="IRegisterStore.CanPurge"/>; null until the store is open.</summary>
+    bool? CanPurge => null;
 }

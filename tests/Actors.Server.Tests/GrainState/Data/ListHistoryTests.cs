@@ -51,10 +51,10 @@ public sealed class ListHistoryTests
         await nodes.StartAsync("n3", Build(nodes, "n3"));
         var address = FreePorts.Cluster(nodes: 1).Split('=')[1];
         var joins = nodes.StartAsync("n4", Build(nodes, "n4", address: address));
-        await Eventually.IsAsync("n4 is added", async () => await cluster.AddAsync("n4", address, cancellationToken: End) is null);
+        await ChangeSteps.UntilAcceptedAsync(() => cluster.AddAsync("n4", address, cancellationToken: End));
         await joins;
         await ListedAsync();
-        await Eventually.IsAsync("n2 is removed", async () => await cluster.RemoveAsync("n2", cancellationToken: End) is null);
+        await ChangeSteps.UntilAcceptedAsync(() => cluster.RemoveAsync("n2", cancellationToken: End));
         await ListedAsync();
         await end.CancelAsync();
         await Task.WhenAll(load);
