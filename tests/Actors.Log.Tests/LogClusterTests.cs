@@ -44,12 +44,8 @@ public sealed class LogClusterTests(ClusterFixture fixture) : IClassFixture<Clus
         await using var log = cluster.Registers(first).Log<string>("left");
         var peers = ((ILogRegisters)cluster.Registers(second)).Peers!;
         var left = new SlotBatch([new LogEntry(new EntryId(Guid.NewGuid(), 0), "\"theirs\""u8.ToArray())]);
-        var decided = await Eventually.SucceedsAsync(
-            "an append",
-            () => peers.AppendAsync(first, new("left", 0, left)),
-            e => e is TimeoutException
-        );
-        Assert.Equal((0, left.Encode()), (decided!.First, decided.Winners[0].Value));
+        var decided = await peers.AppendAsync(first, new("left", 0, left));
+        Assert.Equal((0, left.Encode()), (decided!.First, Assert.Single(decided.Winners).Value));
         Assert.Equal(["theirs"], (await log.ReadAsync(0, 1, Token).SingleAsync(Token)).Entries);
     }
 

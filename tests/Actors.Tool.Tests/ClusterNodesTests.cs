@@ -95,8 +95,7 @@ public sealed class ClusterNodesTests : IAsyncLifetime
     public async Task A_node_that_is_cut_off_does_not_speak_for_the_cluster()
     {
         _n1.Status = StatusOf(_n1, _n2) with { Decides = false };
-        // The other nodes get only seconds for their greeting.
-        await Eventually.IsAsync("n2 speaks", async () => await _tool.RunAsync("status", "--node", _n1.Address) == 0);
+        Assert.Equal(0, await _tool.RunAsync("status", "--node", _n1.Address));
         _n2.Status = StatusOf(_n1, _n2) with { Decides = false };
         Assert.Equal(3, await _tool.RunAsync("status", "--node", _n1.Address));
         Assert.StartsWith("Storage calls fail", _tool.Output, StringComparison.Ordinal);
@@ -128,12 +127,7 @@ public sealed class ClusterNodesTests : IAsyncLifetime
         if (!otherAnswers)
             _n2.Answers["GET cluster"] = FakeNode.Problem(StatusCodes.Status503ServiceUnavailable, "not-ready", "It stops.");
 
-        var (exitCode, json) = (0, default(JsonElement));
-        await Eventually.IsAsync("n2 has greeted in time", async () =>
-        {
-            (exitCode, json) = await _tool.RunJsonAsync("status", "--check", "--node", _n1.Address);
-            return problem != unreachable.Name || json.GetRawText().Contains(problem, StringComparison.Ordinal);
-        });
+        var (exitCode, json) = await _tool.RunJsonAsync("status", "--check", "--node", _n1.Address);
 
         var names = json.GetProperty("problems").EnumerateArray().Select(found => found.GetProperty("name").GetString());
         Assert.Equal((problem is null ? 0 : 1, problem), (exitCode, names.SingleOrDefault()));

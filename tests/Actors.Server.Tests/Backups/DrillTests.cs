@@ -28,9 +28,8 @@ public sealed class DrillTests
 
         var host = Build(drill, trial, restore: true);
         var (started, cluster) = (drill.StartAsync("n1", host), host.Services.GetRequiredService<IClusterOperator>());
-        await Eventually.IsAsync("the drill is restored", async () =>
-            await Record.ExceptionAsync(() => cluster.RestoreMomentAsync(backups.Path, new() { Drill = true }, null, Token)) is null
-        );
+        await host.AwaitsBackupAsync();
+        await cluster.RestoreMomentAsync(backups.Path, new() { Drill = true }, null, Token);
         await started;
         // The table takes these rules some seconds after the first start of a cluster.
         await Eventually.IsAsync("the table records first ticks", () =>

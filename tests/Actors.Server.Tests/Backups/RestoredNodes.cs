@@ -14,11 +14,14 @@ internal static class RestoredNodes
         nodes.Forget();
         var hosts = nodes.Nodes.Keys.ToDictionary(node => node, build);
         var started = Task.WhenAll(hosts.Select(host => nodes.StartAsync(host.Key, host.Value)));
-        await Eventually.IsAsync("all wait for the backup", () =>
-            Task.FromResult(hosts.Values.All(host => host.Services.GetRequiredService<MembershipHost>().Voting.Pause is not null))
-        );
+        await Task.WhenAll(hosts.Values.Select(AwaitsBackupAsync));
         backup.Position = 0;
         await hosts["n1"].Services.GetRequiredService<IClusterOperator>().RestoreAsync(backup, null, TestContext.Current.CancellationToken);
         await started;
     }
+
+    public static Task AwaitsBackupAsync(this IHost host) =>
+        Eventually.IsAsync("the node waits for a backup", () =>
+            Task.FromResult(host.Services.GetRequiredService<MembershipHost>().Voting.Pause is not null)
+        );
 }

@@ -98,7 +98,11 @@ public sealed class LeasedSiloTests
 
     /// <summary>A silo of a slow machine may have no lease for a while.</summary>
     private static Task SucceedsAsync(Func<Task> call) =>
-        Eventually.IsAsync("the call succeeds", async () => await Record.ExceptionAsync(call) is null);
+        GrainCallFailures.RepeatGrainCallAsync(async () =>
+        {
+            await call();
+            return true;
+        });
 
     private static Task StartAsync(NodeSet nodes) =>
         nodes.StartAsync(

@@ -88,14 +88,6 @@ public sealed class ForwardingTests
         Assert.Empty(nodes.Services("n1").GetRequiredService<RegisterHost>().Appenders!.Logs);
 
         gate.Open();
-        var attempts = 0;
-        var decided = await Eventually.SucceedsAsync("an append", AppendAsync, e => e is TimeoutException);
-        Assert.InRange(decided!.End, 1, attempts);
-
-        Task<DecidedSlots?> AppendAsync()
-        {
-            attempts++;
-            return endpoint.Welcome(own, caller: null).Append(entries);
-        }
+        Assert.Equal(1, (await endpoint.Welcome(own, caller: null).Append(entries))!.End);
     }
 }

@@ -34,7 +34,12 @@ public sealed class RestoredFeedTests : IDisposable
         var owner = _target.Stored.Owner;
 
         var starting = trial.StartAsync(Token);
-        await Eventually.IsAsync("the backup is restored", async () => await _tool.RunAsync("restore", backup) == 0);
+        await Eventually.IsAsync("the node waits for a backup", async () =>
+        {
+            await _tool.RunAsync("status");
+            return _tool.Output.Contains("waits for a backup", StringComparison.Ordinal);
+        });
+        Assert.True(await _tool.RunAsync("restore", backup) == 0, _tool.Error);
         await starting;
         await Eventually.IsAsync("the feed waits", async () =>
         {

@@ -32,22 +32,15 @@ public sealed class StopTests
     [Fact]
     public async Task Ctrl_c_ends_all_nodes_of_a_process_with_a_goodbye()
     {
-        // A machine that is busy at that moment may be too slow for a goodbye, but not each time.
-        var rest = "";
-        for (var attempt = 0; attempt < 3; attempt++)
-        {
-            using var data = new TempDirectory();
-            await using var silo = await SiloProcess.StartAsync(data.Path);
-            // A caller that waits does not hold it up.
-            var request = silo.Client.Request(HttpMethod.Get, "/registers/never");
-            request.Headers.Add("Prefer", "wait=60");
-            var waiting = silo.Client.SendAsync(request);
-            await silo.InterruptAsync();
-            await Record.ExceptionAsync(() => waiting);
-            rest = await silo.RestAsync();
-            if (!rest.Contains("without leaving the membership", StringComparison.Ordinal))
-                return;
-        }
-        Assert.Fail(rest);
+        using var data = new TempDirectory();
+        await using var silo = await SiloProcess.StartAsync(data.Path);
+        await silo.Client.VotesAsync();
+        // A caller that waits does not hold it up.
+        var request = silo.Client.Request(HttpMethod.Get, "/registers/never");
+        request.Headers.Add("Prefer", "wait=60");
+        var waiting = silo.Client.SendAsync(request);
+        await silo.InterruptAsync();
+        await Record.ExceptionAsync(() => waiting);
+        Assert.DoesNotContain("without leaving the membership", await silo.RestAsync(), StringComparison.Ordinal);
     }
 }
