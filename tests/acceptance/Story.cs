@@ -25,6 +25,7 @@ public abstract class Story(Host host) : IAsyncLifetime
                 await EachAsync(WaitingFor(fault), name => _running[name].Current.JustBefore?.Invoke() ?? Task.CompletedTask);
                 _cluster.Log.Add("story", _stage = $"{fault}");
                 await _cluster.InflictAsync(fault);
+                await EachAsync(WaitingFor(fault), name => _running[name].Current.JustAfter?.Invoke() ?? Task.CompletedTask);
                 _cluster.Log.Add("story", "the checks continue");
                 await EachAsync(WaitingFor(fault), ContinueAsync);
             }

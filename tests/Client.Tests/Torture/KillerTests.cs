@@ -52,6 +52,27 @@ public sealed class KillerTests
     }
 
     [Fact]
+    public async Task The_command_reports_its_kills_beside_its_verdict()
+    {
+        using var process = Sleep();
+        var client = new CommandLine();
+        var run = client.RunJsonAsync($"torture --duration 1d --pause 1s --kill-every 1s --nodes n1={process.Id}".Split(' '));
+        await AdvanceUntilAsync(TimeSpan.FromSeconds(1), () => process.HasExited || run.IsCompleted);
+        await AdvanceUntilAsync(TimeSpan.FromHours(1), () => run.IsCompleted);
+
+        var (exitCode, json) = await run;
+        Assert.Equal((0, true), (exitCode, json.GetProperty("linearizable").GetBoolean()));
+        Assert.True(Assert.Single(json.GetProperty("kills").EnumerateArray()).GetProperty("wasAlive").GetBoolean());
+
+        Task AdvanceUntilAsync(TimeSpan step, Func<bool> condition) =>
+            Eventually.IsAsync(() =>
+            {
+                client.Time.Advance(step);
+                return condition();
+            });
+    }
+
+    [Fact]
     public void A_process_that_is_not_there_is_bad_usage() =>
         Assert.Throws<UsageException>(() => new Victim(new VictimSpec("n1", int.MaxValue, null)));
 

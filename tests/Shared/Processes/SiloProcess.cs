@@ -13,9 +13,9 @@ internal sealed class SiloProcess : IAsyncDisposable
     private readonly Task<string> _errors;
     private Task<string> _rest = Task.FromResult("");
 
-    private SiloProcess(Process process, string command, string url)
+    private SiloProcess(Process process, string url)
     {
-        (_process, Command, Url) = (process, command, url);
+        (_process, Url) = (process, url);
         _errors = process.StandardError.ReadToEndAsync();
         Client = new HttpClient { BaseAddress = new Uri(url) };
     }
@@ -31,9 +31,6 @@ internal sealed class SiloProcess : IAsyncDisposable
     public string Url { get; }
 
     public int Id => _process.Id;
-
-    /// <summary>What starts it, as a shell command.</summary>
-    public string Command { get; }
 
     public HttpClient Client { get; }
 
@@ -194,12 +191,11 @@ internal sealed class SiloProcess : IAsyncDisposable
     )
     {
         var start = Programs.Dotnet(program ?? Program, arguments);
-        string[] all = [start.FileName, .. start.ArgumentList];
         if (descriptors is not null)
-            start = new("sh", ["-c", $"ulimit -n {descriptors}; exec \"$@\"", "sh", .. all]);
+            start = new("sh", ["-c", $"ulimit -n {descriptors}; exec \"$@\"", "sh", start.FileName, .. start.ArgumentList]);
         (start.RedirectStandardOutput, start.RedirectStandardError, start.WorkingDirectory) = (true, true, Path.GetTempPath());
         foreach (var variable in environment ?? [])
             start.Environment[variable[..variable.IndexOf('=')]] = variable[(variable.IndexOf('=') + 1)..];
-        return new SiloProcess(Signals.Start(start), string.Join(' ', all.Select(part => $"\"{part}\"")), url);
+        return new SiloProcess(Signals.Start(start), url);
     }
 }

@@ -19,4 +19,5 @@ internal sealed class CheckAttribute(string name) : Attribute
 
 /// <param name="Fault">The check continues after this fault.</param>
 /// <param name="JustBefore">Runs at the last moment, so that the fault hits the work that this begins.</param>
-internal sealed record Await(Fault Fault, Func<Task>? JustBefore = null);
+/// <param name="JustAfter">Runs before any check continues, so that no other work delays this.</param>
+internal sealed record Await(Fault Fault, Func<Task>? JustBefore = null, Func<Task>? JustAfter = null);

@@ -8,7 +8,7 @@ namespace Actors.Acceptance;
 /// answer is final.</summary>
 internal static class Calls
 {
-    private static readonly HttpClient Http = new(new SocketsHttpHandler { UseProxy = false }) { Timeout = TimeSpan.FromSeconds(40) };
+    public static readonly HttpClient Http = new(new SocketsHttpHandler { UseProxy = false }) { Timeout = TimeSpan.FromSeconds(40) };
 
     /// <summary>Asks a silo, by default the first one with the application.</summary>
     public static async Task<(HttpStatusCode Status, string Text)> SendAsync(

@@ -30,6 +30,9 @@ internal static class Faults
 
     public static bool KillsAll(this Fault fault, Host host) => host.IsLocal || fault is Fault.AllKilled or Fault.AllLost;
 
+    /// <summary>The silos that <see cref="Fault.OneKilled"/> hits.</summary>
+    public static string[] VictimsOf(Host host) => [host.Nodes[0], .. host.Guests.Take(1)];
+
     public static bool Restores(this Fault fault, Host host) => fault is Fault.AllLost || (host.IsLocal && fault is Fault.DiskLost);
 
     public static async Task InflictAsync(this Cluster cluster, Fault fault)
@@ -38,7 +41,7 @@ internal static class Faults
         switch (fault)
         {
             case Fault.OneKilled:
-                await cluster.KillAsync([first, .. host.Guests.Take(1)]);
+                await cluster.KillAsync(VictimsOf(host));
                 if (host.IsLocal)
                     cluster.Start([first]);
                 break;
