@@ -83,7 +83,7 @@ public abstract class ParityRun(Host host, IEnumerable<string> steps, bool usesR
     private async Task<string> FindProblemsAsync()
     {
         Assert.Contains("sleeper/", await _cluster.ActorsAsync("state", "list", "sleeper"), StringComparison.Ordinal);
-        await _cluster.ActorsAsync("status", "--check");
+        await _cluster.HealthyAsync();
         return "no problems";
     }
 }

@@ -51,7 +51,7 @@ internal static class OperatorChecks
         var (id, address) = await DeletionChecks.NewCustomerAsync(cluster);
         yield return new(Fault.DiskLost);
         await cluster.UntilAsync(() => Assert.NotEmpty(DeletionChecks.FilesWith(cluster.Host.DiskOf(cluster.Host.Nodes[0]), address)));
-        await cluster.ActorsAsync("status", "--check");
+        await cluster.HealthyAsync();
         yield return new(Fault.AllKilled);
         Assert.Equal(address, await cluster.GetAsync($"branch/customers/{id}"));
     }
@@ -60,7 +60,7 @@ internal static class OperatorChecks
     public static async Steps End(Cluster cluster)
     {
         yield return new(Fault.AllLost);
-        await cluster.ActorsAsync("status", "--check");
+        await cluster.HealthyAsync();
         yield return new(Fault.GuestsStopped, () => cluster.SetCartAsync("last", 37));
         Assert.Equal("37", await cluster.ActorsAsync("state", "get", "cart/last"));
         await cluster.StopAsync(cluster.Host.Nodes);

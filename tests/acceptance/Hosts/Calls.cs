@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 
 namespace Actors.Acceptance;
 
@@ -61,15 +62,27 @@ internal static class Calls
     public static async Task<int> CartAsync(this Cluster cluster, string id, string? silo = null) =>
         int.Parse((await cluster.GetAsync($"branch/carts?id={id}", silo)).Split(' ')[1]);
 
-    /// <summary>Runs the command <c>actors</c> until it succeeds, and returns its output.</summary>
+    /// <summary>Runs the command <c>actors</c>, demands success, and returns its output. As an operator does, this repeats the command
+    /// after an unknown outcome, and after a refusal whose message or manual advises a retry.</summary>
     public static async Task<string> ActorsAsync(this Cluster cluster, params string[] arguments)
     {
-        var output = "";
-        await cluster.UntilAsync(async () => output = await cluster.ActorsOnceAsync(arguments));
-        return output;
+        const int Refused = 1,
+            Unknown = 3;
+        var run = (ExitCode: 0, Output: "", Report: "");
+        await cluster.UntilAsync(async () =>
+        {
+            run = await cluster.ActorsOnceAsync(arguments);
+            var advisesRetry = arguments is ["compact"] || Regex.IsMatch(run.Report, @"(?i)\b(retry|again)\b");
+            Assert.False(run.ExitCode is Unknown || (run.ExitCode is Refused && advisesRetry), run.Report);
+        });
+        Assert.True(run.ExitCode == 0, run.Report);
+        return run.Output;
     }
 
-    private static async Task<string> ActorsOnceAsync(this Cluster cluster, params string[] arguments)
+    /// <summary>Waits until the status lists no problem.</summary>
+    public static Task HealthyAsync(this Cluster cluster) => cluster.UntilAsync(() => cluster.ActorsAsync("status", "--check"));
+
+    private static async Task<(int ExitCode, string Output, string Report)> ActorsOnceAsync(this Cluster cluster, params string[] arguments)
     {
         var start = cluster.Host.Tool(arguments);
         start.RedirectStandardError = true;
@@ -78,8 +91,7 @@ internal static class Calls
         await tool.EndOrKillAsync();
         var report = $"actors {string.Join(' ', arguments)}: exit code {tool.ExitCode}. {await errors}{await output}";
         cluster.Log.Add("tool", report.ReplaceLineEndings(" "));
-        Assert.True(tool.ExitCode == 0, report);
-        return (await output).Trim();
+        return (tool.ExitCode, (await output).Trim(), report);
     }
 
     /// <summary>Makes a single backup, alone in a new directory, and returns its file.</summary>
