@@ -31,10 +31,7 @@ public sealed class ServedShopTests
         await shop.UntilAsync('a', ["occurrence", "term", .. Customers.Select(name => $"tick {name}"), .. Events(1)]);
         Assert.Equal("a1", await shop.RunOnceAsync("a1"));
 
-        // A new table learns after some seconds which reminders have not ticked.
-        var table = shop.Nodes.Services("a1").GetRequiredService<Server.Reminders.WriteOnceReminderTable>();
-        await Eventually.IsAsync("first ticks are noted", () => table.Store.OpenAsync(Token));
-        // They fall due before, while and after the guests end.
+        // The first ticks fall due before, while and after the guests end.
         await Task.WhenAll(Customers.Select((name, place) => shop.CustomerOf("a1", name).RemindAsync("first", place * Second / 3, Day)));
         await SendAsync("a2", 2);
         await Task.WhenAll(EndAsync("a1"), EndAsync("a2"));

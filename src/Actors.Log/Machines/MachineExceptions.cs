@@ -9,7 +9,7 @@ public sealed class CommandFailedException(string message) : Exception(message);
 [GenerateSerializer, Alias("actors.id-reused-exception")]
 public sealed class IdReusedException(string message) : Exception(message);
 
-/// <summary>The change would grow a map, a lock service, the reminders or a grain directory beyond its <see cref="MachineQuota"/>. It has
+/// <summary>The change would grow a map, a lock service or a grain directory beyond its <see cref="MachineQuota"/>. It has
 /// no effect on any node.</summary>
 [GenerateSerializer, Alias("actors.quota-exceeded-exception")]
 public sealed class QuotaExceededException : Exception

@@ -95,13 +95,7 @@ internal sealed class ClusterCompaction(
             var kept = await ids.FindAsync(cancellationToken);
             var behind = await services.GetRequiredService<StateFeeds>().FindUnerasedAsync(cancellationToken);
             var problem = result.Failed > 0 ? $"The node could not trim {result.Failed} of the logs." : names;
-            return new(
-                result.Missed,
-                problem,
-                kept,
-                behind,
-                [.. events, .. await ids.FindMachinesAsync(registers.Format, cancellationToken)]
-            );
+            return new(result.Missed, problem, kept, behind, [.. events, .. await ids.FindMachinesAsync(cancellationToken)]);
         }
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
         {

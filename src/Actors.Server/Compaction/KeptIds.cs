@@ -1,7 +1,6 @@
 using Actors.GrainState.Versions;
 using Actors.Operations;
 using Actors.Protocol.Declarations;
-using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 using Actors.Server.Declarations;
@@ -41,24 +40,17 @@ internal sealed class KeptIds(SiloRegisters silo, GrainLogs logs, DeclaredSilos 
     }
 
     /// <summary>The state machines of running silos that have the ids of grains. No command makes them take a snapshot.</summary>
-    /// <param name="format">That of the cluster.</param>
-    public async Task<IEnumerable<KeptData>> FindMachinesAsync(int format, CancellationToken cancellationToken) =>
+    public async Task<IEnumerable<KeptData>> FindMachinesAsync(CancellationToken cancellationToken) =>
         from feature in (await silos.AllAsync(AnswerTimeout, cancellationToken))
             .SelectMany(each => each.Declaration?.Features ?? [])
             .Where(feature => feature.IsOurs())
             .DistinctBy(feature => (feature.Kind, feature.Name))
-        where feature.Kind == FeatureKinds.Directory || (feature.Kind == FeatureKinds.Reminders && format < FormatRange.V16)
-        select feature.Kind == FeatureKinds.Directory
-            ? new KeptData
-            {
-                Subject = $"ids of deactivated grains in grain directory '{feature.Name}'",
-                Reason = "They stay for two more snapshots of the directory.",
-            }
-            : new KeptData
-            {
-                Subject = "removed reminders",
-                Reason = $"They stay for two more snapshots of their table, or until format {FormatRange.V16} begins.",
-            };
+        where feature.Kind == FeatureKinds.Directory
+        select new KeptData
+        {
+            Subject = $"ids of deactivated grains in grain directory '{feature.Name}'",
+            Reason = "They stay for two more snapshots of the directory.",
+        };
 
     private IAsyncEnumerable<KeyValuePair<RegisterKey, AcceptorState>> HeadsAsync(string family, CancellationToken cancellationToken) =>
         silo.PagesAsync(RangeKind.Heads, KeySpace.Log + family, cancellationToken).SelectMany(page => page.Registers);

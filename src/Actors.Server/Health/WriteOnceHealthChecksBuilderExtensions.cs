@@ -23,7 +23,7 @@ public static class WriteOnceHealthChecksBuilderExtensions
     public const string Problems = "problems";
 
     /// <summary>Adds the check <see cref="Node"/>: healthy while this node votes, its silo is an active member of the cluster, and it
-    /// follows the reminders, directories, schedules, maps and locks that it uses. Made for a readiness probe, because a rolling deployment
+    /// follows the directories, schedules, maps and locks that it uses. Made for a readiness probe, because a rolling deployment
     /// must pause while it fails. It asks no other node.</summary>
     /// <param name="builder">The checks.</param>
     /// <param name="failureStatus">The status to report for a failure. Default: unhealthy.</param>

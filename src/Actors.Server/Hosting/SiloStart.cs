@@ -70,7 +70,7 @@ internal sealed class SiloStart : IAsyncDisposable
         Step("turn to shut down", ServiceLifecycleStage.BecomeActive + 1, stop: _kind.TakeTurnAsync);
 
         // 11. Ready. Wait until a majority votes. In an earlier stage no silo can call this one, so silos would wait for each other.
-        // Reminders and grain directories wait in the same stage for their state machines: see MachineStart.
+        // Reminders and grain directories wait in the same stage until they are open: see MachineStart.
         Step("majority", ServiceLifecycleStage.Active, start: serving is null ? null : serving.WaitAsync, stop: _ => EndWaits(serving));
         Step("leaving", ServiceLifecycleStage.Last, stop: BeginLeaving);
 

@@ -39,7 +39,7 @@ internal sealed class FirstTicks
             known?.End();
             if (!isOwed)
                 return null;
-            var owed = new FirstTick(row.Grain, row.Name, row.Version, row.IsNew) { SeenAt = moment, DueAt = row.Schedule.StartAt };
+            var owed = new FirstTick(row.Grain, row.Name, row.Version) { SeenAt = moment, DueAt = row.Schedule.StartAt };
             return _ticks[(row.Grain, row.Name)] = owed;
         }
     }
@@ -67,8 +67,7 @@ internal sealed class FirstTicks
 /// <param name="grain">The reminder's grain.</param>
 /// <param name="name">The reminder's name.</param>
 /// <param name="version">The reminder's ETag.</param>
-/// <param name="isRecorded">Whether the table marks the reminder as new. The first rules of its state machine do not.</param>
-internal sealed class FirstTick(GrainId grain, string name, long version, bool isRecorded)
+internal sealed class FirstTick(GrainId grain, string name, long version)
 {
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile bool _hasBegun,
@@ -106,5 +105,5 @@ internal sealed class FirstTick(GrainId grain, string name, long version, bool i
     public void End() => _ended.TrySetResult();
 
     /// <summary>Whether the table still has this version of the reminder, and knows of no delivery.</summary>
-    public bool IsOpenIn(ReminderRow? row) => row?.Version == version && (row.IsNew || !(isRecorded || IsDelivered));
+    public bool IsOpenIn(ReminderRow? row) => row?.Version == version && row.IsNew;
 }

@@ -57,15 +57,13 @@ internal sealed class ReminderList([OwnClock] TimeProvider time) : IDisposable
         Paging.Require(limit);
         var (token, id) = after?.Split(IdMark) is [var position, var mark] ? (position, mark) : (after, null);
         var from = Paging.PositionOf(token, First);
-        // A silo of an earlier release would refuse a token with an id.
-        var keeps = table.MayConvert;
         var scan =
             _kept is { } kept && (kept.Id, kept.Prefix) == (id, prefix) && kept.Has(from, limit)
                 ? kept
-                : await ScanAsync(table, prefix, from, keeps ? KeptMax : limit + 1, cancellationToken).ConfigureAwait(false);
+                : await ScanAsync(table, prefix, from, cancellationToken).ConfigureAwait(false);
         var (rest, now) = (scan.After(from), time.GetUtcNow().UtcDateTime);
         var next = rest.Count > limit ? Paging.TokenOf(rest[limit - 1].Position) : null;
-        if (keeps && next is not null)
+        if (next is not null)
         {
             (_kept, next) = (scan, next + IdMark + scan.Id);
             Expiry.Change(KeptFor, Timeout.InfiniteTimeSpan);
@@ -101,13 +99,7 @@ internal sealed class ReminderList([OwnClock] TimeProvider time) : IDisposable
     private static ReminderStatus StatusOf(ReminderRow row, DateTime now) =>
         new($"{row.Grain}", row.Name, new(row.Schedule.StartAt.Ticks, TimeSpan.Zero), row.Schedule.Period, row.NextTick(now));
 
-    private static async Task<Scan> ScanAsync(
-        ReminderStore table,
-        string prefix,
-        string from,
-        int count,
-        CancellationToken cancellationToken
-    )
+    private static async Task<Scan> ScanAsync(ReminderStore table, string prefix, string from, CancellationToken cancellationToken)
     {
         var (first, total, following) = (new PriorityQueue<ReminderRow, string>(Descending), 0, 0);
         var selection = ReminderSelection.Where(
@@ -116,14 +108,14 @@ internal sealed class ReminderList([OwnClock] TimeProvider time) : IDisposable
         );
         await table.ReadAsync(selection, Take, cancellationToken).ConfigureAwait(false);
         var rows = first.UnorderedItems.Select(static each => (Position: each.Priority, Row: each.Element));
-        return new(prefix, from, [.. rows.OrderBy(static each => each.Position, StringComparer.Ordinal)], following <= count, total);
+        return new(prefix, from, [.. rows.OrderBy(static each => each.Position, StringComparer.Ordinal)], following <= KeptMax, total);
 
         void Take(ReminderRow row)
         {
             total++;
             if (PositionOf($"{row.Grain}", row.Name) is var position && string.CompareOrdinal(position, from) <= 0)
                 return;
-            if (++following <= count)
+            if (++following <= KeptMax)
                 first.Enqueue(row, position);
             else
                 first.EnqueueDequeue(row, position);

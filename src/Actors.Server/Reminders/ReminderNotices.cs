@@ -22,7 +22,7 @@ internal sealed class ReminderNoticeService(GrainId id, Silo silo, ILoggerFactor
     public Task OnChangedAsync(DateTime due)
     {
         if (table.IsNear(due))
-            table.Share?.OnWritten(grain: null);
+            table.Share?.ReadSoon();
         return Task.CompletedTask;
     }
 }

@@ -74,37 +74,6 @@ internal sealed class ReminderRows(GrainLogs logs, ReminderLogNames names, Admis
             return null;
         });
 
-    /// <summary>Proposes each reminder for the first slot of its log, which changes no log that has begun.</summary>
-    /// <param name="rows">Reminders of the frozen state machine.</param>
-    /// <returns>False if all reminders of the machine have been copied before.</returns>
-    public async Task<bool> TryCopyAsync(IReadOnlyList<ReminderRow> rows)
-    {
-        while (rows is [var first, ..])
-        {
-            // In this order. A row is purged only after the copy has ended, and so in a later generation, which refuses these proposals.
-            // Otherwise a slow copier would bring back a removed reminder.
-            var read = (await logs.StateOf(names.Of(first.Grain, first.Name)).FindAsync(0).ConfigureAwait(false)).Life;
-            if (await HasReachedAsync(ReminderStages.Copied).ConfigureAwait(false))
-                return false;
-            var outcomes = await Task.WhenAll(rows.Select(row => ProposeAsync(row, read))).ConfigureAwait(false);
-            rows = [.. rows.Where((_, i) => outcomes[i].IsRefused)];
-        }
-        return true;
-
-        Task<Outcome> ProposeAsync(ReminderRow row, LogLife read)
-        {
-            var life = read.Of(names.Of(row.Grain, row.Name), read.Generation);
-            return life.ProposeAsync(life.KeyAt(0), new(ProposalId.New(), StateRecord.Whole(row.Encode())!));
-        }
-    }
-
-    /// <param name="stage">One of <see cref="ReminderStages"/>.</param>
-    public async Task<bool> HasReachedAsync(long stage) => await logs.Of(names.Stages).ReadAsync(stage).ConfigureAwait(false) is not null;
-
-    /// <inheritdoc cref="HasReachedAsync" path="/param"/>
-    public Task ReachAsync(long stage) =>
-        logs.Of(names.Stages).DecideAsync(stage, new(ProposalId.New(), new(ReadOnlyMemory<byte>.Empty, "application/octet-stream")));
-
     /// <summary>While registrations find empty logs, the next one saves its read: slot 0 can be won only in an empty log.</summary>
     /// <returns>False if the caller must read the log.</returns>
     private async ValueTask<bool> TryCreateAsync(StateLog log, ReadOnlyMemory<byte> bytes)

@@ -1,7 +1,5 @@
-using System.Collections.Concurrent;
 using Actors.Runtime;
 using Actors.Server.Calls;
-using Actors.Server.Declarations;
 using Actors.Server.Sharing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
@@ -22,7 +20,6 @@ internal sealed class ReminderShare : IDisposable
 
     private readonly IServiceProvider _services;
     private readonly ReminderNotices _notices;
-    private readonly KnownSilos _silos;
     private readonly TimeProvider _time;
     private readonly SiloAddress _own;
     private readonly Lazy<Task> _ready;
@@ -31,14 +28,8 @@ internal sealed class ReminderShare : IDisposable
     /// <summary>Delays the read after a silo has joined, whose own read should not queue behind those of all others. Meanwhile
     /// <see cref="TickDelivery"/> drops the ticks that have moved.</summary>
     private readonly ITimer _shrunk;
-    private readonly CancellationTokenSource _stopping = new();
-    private readonly ConcurrentQueue<string?> _written = new();
     private readonly Lock _lock = new();
-
-    /// <summary>Whether a silo of 0.5 has reminders. It counts as having them until it has answered.</summary>
-    private Dictionary<SiloAddress, bool> _earlier = [];
-    private SiloView _view = new([], IsComplete: false);
-    private volatile ReminderOwners _owners = new([], "", new HashSet<SiloAddress>(), new());
+    private volatile ReminderOwners _owners = new([], "", new());
     private int _isGathering;
 
     // Orleans discards the result of a read when it begins another one, so a large share would never be scheduled.
@@ -47,8 +38,8 @@ internal sealed class ReminderShare : IDisposable
 
     public ReminderShare(IServiceProvider services, KnownSilos silos, ILocalSiloDetails own, [OwnClock] TimeProvider time)
     {
-        (_services, _silos, _own, _time) = (services, silos, own.SiloAddress, time);
-        _timer = Detached.Timer(time, LookAtWritten, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        (_services, _own, _time) = (services, own.SiloAddress, time);
+        _timer = Detached.Timer(time, OnGathered, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         _shrunk = Detached.Timer(time, () => Notify(mayRest: true), Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         _notices = new(
             (silo, due) => services.GetRequiredService<SiloService<IReminderNoticeService>>().At(silo).OnChangedAsync(due),
@@ -56,7 +47,7 @@ internal sealed class ReminderShare : IDisposable
         );
         _ready = new(() =>
         {
-            silos.Follow(view => Change(view, lacking: null));
+            silos.Follow(Change);
             return silos.Ready;
         });
     }
@@ -76,9 +67,12 @@ internal sealed class ReminderShare : IDisposable
     /// <summary>Whether this silo ticks the reminders of a grain now.</summary>
     public bool Ticks(GrainId grain) => _owners.Ticks(_own, grain);
 
-    /// <summary>Whether no silo with the table comes before this one.</summary>
-    public async Task<bool> IsFirstAsync(CancellationToken cancellationToken) =>
-        (await FindOwnersAsync(cancellationToken)).Silos.FirstOrDefault()?.Address.Equals(_own) != false;
+    /// <summary>How many silos with the table come before this one. A silo that is not active yet is never the first.</summary>
+    public async Task<int> CountEarlierAsync(CancellationToken cancellationToken)
+    {
+        var silos = (await FindOwnersAsync(cancellationToken)).Silos.ToList();
+        return silos.FindIndex(silo => silo.Address.Equals(_own)) is >= 0 and var place ? place : silos.Count + 1;
+    }
 
     /// <summary>Runs Orleans' read of the share. If the read fails, Orleans is asked for another one.</summary>
     public async Task ReadAsync(Func<ReminderSelection, Task> read, CancellationToken cancellationToken)
@@ -99,7 +93,7 @@ internal sealed class ReminderShare : IDisposable
             lock (_lock)
                 (_reads, _lastRead) = (_reads - 1, (_time.GetTimestamp(), took < RestMax ? took : RestMax));
             if (!isRead)
-                OnWritten(grain: null);
+                ReadSoon();
         }
     }
 
@@ -114,32 +108,25 @@ internal sealed class ReminderShare : IDisposable
             _notices.OnChanged(owner, row?.NextTick(now) ?? now, isKnown: isScheduled && owner.Equals(_own));
     }
 
-    /// <summary>A reminder was set or removed, and not by Orleans' service on this silo: by a copy, or at a silo that was its owner a
-    /// moment ago. Orleans would notice only after minutes.</summary>
-    /// <param name="grain">The text of its grain's id; null for all.</param>
-    public void OnWritten(string? grain)
+    /// <summary>Has Orleans read the share after a short pause. By itself, it would notice a change of another silo only after
+    /// minutes.</summary>
+    public void ReadSoon()
     {
-        _written.Enqueue(grain);
         if (Interlocked.Exchange(ref _isGathering, 1) == 0)
             _timer.Change(Pause, Timeout.InfiniteTimeSpan);
     }
 
     public void Dispose()
     {
-        _stopping.Cancel();
         _notices.Stop();
         _timer.Dispose();
         _shrunk.Dispose();
     }
 
-    private void LookAtWritten()
+    private void OnGathered()
     {
         Volatile.Write(ref _isGathering, 0);
-        var isOwn = false;
-        while (_written.TryDequeue(out var text))
-            isOwn = isOwn || text is null || GrainTypes.ReadingsOf(text).Any(Ticks);
-        if (isOwn)
-            Notify(mayRest: true);
+        Notify(mayRest: true);
     }
 
     /// <summary>Has Orleans read the share: now, or after the read that is under way.</summary>
@@ -149,30 +136,20 @@ internal sealed class ReminderShare : IDisposable
         lock (_lock)
             waits = _reads > 0 || (mayRest && _time.GetElapsedTime(_lastRead.Ended) < _lastRead.Pause);
         if (waits)
-            OnWritten(grain: null);
+            ReadSoon();
         else
             Changed?.Invoke();
     }
 
-    private void Change(SiloView? view, SiloAddress? lacking)
+    private void Change(SiloView view)
     {
         bool mayHaveGrown;
         lock (_lock)
         {
-            var (before, owners) = (_earlier, _owners);
-            _view = view ?? _view;
-            _earlier = _view
-                .Silos.Where(static silo => silo.IsEarlier)
-                .ToDictionary(
-                    static silo => silo.Address,
-                    silo => !silo.Address.Equals(lacking) && before.GetValueOrDefault(silo.Address, true)
-                );
-            foreach (var silo in _earlier.Keys.Except(before.Keys))
-                Task.Run(() => AskAsync(silo)).Ignore();
+            var owners = _owners;
             _owners = new(
-                _view.Silos,
+                view.Silos,
                 _services.GetRequiredService<IOptions<ClusterOptions>>().Value.ServiceId,
-                _earlier.Where(static silo => silo.Value).Select(static silo => silo.Key).ToHashSet(),
                 _services.GetRequiredService<IOptions<ConsistentRingOptions>>().Value
             );
             _notices.OnSilos([.. _owners.Silos.Select(static silo => silo.Address)]);
@@ -182,18 +159,5 @@ internal sealed class ReminderShare : IDisposable
             Notify(mayRest: false);
         else
             _shrunk.Change(RestMax, Timeout.InfiniteTimeSpan);
-    }
-
-    private async Task AskAsync(SiloAddress silo)
-    {
-        var earlier = new EarlierReminders(_services);
-        var hasService = await RegisterRetry.UntilKnownAsync(
-            token => earlier.HasServiceAsync(silo, token),
-            _time,
-            _stopping.Token,
-            _ => _silos.Current.Silos.Any(each => each.Address.Equals(silo))
-        );
-        if (!hasService)
-            Change(view: null, lacking: silo);
     }
 }

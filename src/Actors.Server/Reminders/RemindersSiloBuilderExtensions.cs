@@ -50,8 +50,6 @@ public static class RemindersSiloBuilderExtensions
         builder.Services.AddSingleton<IReminderTable>(services => services.GetRequiredService<WriteOnceReminderTable>());
         ReminderFeature.Share(builder.Services);
         MachineStart.Add(builder.Services, services => services.GetRequiredService<WriteOnceReminderTable>().Store.OpenAsync);
-        builder.Services.AddSingleton<ReminderConversion>();
-        builder.Services.AddHostedService(static services => services.GetRequiredService<ReminderConversion>());
         builder.Services.AddSiloService<IReminderNoticeService, ReminderNoticeService>();
         builder.Services.AddSiloService<IFirstTickService, FirstTickService>();
         builder.Services.AddSingleton<TickProblems>();

@@ -47,13 +47,6 @@ internal sealed class TickDelivery(
         exception is OrleansMessageRejectionException
         || (exception.InnerException ?? exception) is UnknownOutcomeException { IsOverloaded: true };
 
-    /// <summary>Silos of 0.8 and before report nothing. Their filter and the call of the handler show in the exception's stack
-    /// trace.</summary>
-    internal static bool IsFromEarlierHandler(Exception exception) =>
-        exception.ToString() is var trace
-        && trace.Contains("Actors.Server.Reminders.TickDelivery.ReceiveAsync(", StringComparison.Ordinal)
-        && trace.Contains("Orleans.Runtime.TaskRequest.", StringComparison.Ordinal);
-
     public Task Invoke(IOutgoingGrainCallContext context)
     {
         if (context.Request.GetInterfaceType() != typeof(IRemindable))
@@ -95,12 +88,12 @@ internal sealed class TickDelivery(
     private async Task RepeatAsync(IOutgoingGrainCallContext context, FirstTick first, TimeSpan pauseMax)
     {
         var mark = new FirstTickMark(first.Version, silo.GetRequiredService<ILocalSiloDetails>().SiloAddress);
-        mark.Set(first.Grain, mayBeSlow: true);
         using var delivery = late.Follow(StatusOf(context), first.DueAt);
         for (var pause = PauseMin; ; pause = 2 * pause < pauseMax ? 2 * pause : pauseMax)
         {
             try
             {
+                mark.Set(first.Grain);
                 context.Response = null;
                 await context.Invoke();
                 // A filter may answer with an exception instead of throwing it.
@@ -114,14 +107,13 @@ internal sealed class TickDelivery(
                 // A rejection is never the handler's. If the handler has begun, its silo has died since.
                 if (IsRejection(exception))
                     first.HasBegun = false;
-                else if (first.HasBegun || IsFromEarlierHandler(exception))
+                else if (first.HasBegun)
                 {
                     first.IsDelivered = true;
                     throw;
                 }
                 problems.OnFailed(first, exception);
                 delivery.OnLate();
-                mark.Set(first.Grain, mayBeSlow: exception is TimeoutException || IsRejection(exception));
             }
             var isOwed = await IsOwedAfterAsync(first, pause);
             first.IsDelivered = first.HasBegun;

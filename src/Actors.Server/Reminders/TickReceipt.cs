@@ -67,8 +67,7 @@ internal sealed partial class TickReceipt(IServiceProvider silo, [OwnClock] Time
 
     private async Task<bool> TryTellAsync(GrainId grain, string reminder, FirstTickMark first)
     {
-        if (first.Sender is not { } sender)
-            return false;
+        var sender = first.Sender;
         try
         {
             await (

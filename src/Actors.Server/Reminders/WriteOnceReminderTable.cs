@@ -16,7 +16,7 @@ namespace Actors.Server.Reminders;
 /// time, or after the death of a silo, that would be the first tick, and the next one may be a day away. So until the first tick was
 /// delivered, this table gives Orleans a start that is still to come.
 /// </remarks>
-internal sealed partial class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
+internal sealed partial class WriteOnceReminderTable : IReminderTable, IDisposable
 {
     /// <summary>How long Orleans may take from the answer of this table until it looks at the clock.</summary>
     private static readonly TimeSpan ScheduleTime = TimeSpan.FromSeconds(1);
@@ -44,7 +44,15 @@ internal sealed partial class WriteOnceReminderTable : IReminderTable, IAsyncDis
         _drill = services.GetService<DrillGate>();
         // Made on demand, because the silo, which has them, needs this table.
         _callers = new(services.GetRequiredService<IGrainContextAccessor>);
-        _store = new(() => new(services, cluster.Value.ServiceId, isOnlyShown: false, () => Share));
+        _store = new(() =>
+            new(
+                services,
+                cluster.Value.ServiceId,
+                isOnlyShown: false,
+                () => Share,
+                token => Share?.CountEarlierAsync(token) ?? Task.FromResult(0)
+            )
+        );
     }
 
     public ReminderStore Store => _store.Value;
@@ -92,7 +100,7 @@ internal sealed partial class WriteOnceReminderTable : IReminderTable, IAsyncDis
             ReminderRow.NewVersion(),
             isScheduled
         );
-        row = await Store.SetAsync(row, isScheduled, cancellationToken);
+        await Store.SetAsync(row, isScheduled, cancellationToken);
         var moment = FirstTicks.NewMoment();
         if (!isScheduled)
             return row.ETag;
@@ -104,8 +112,8 @@ internal sealed partial class WriteOnceReminderTable : IReminderTable, IAsyncDis
             entry.StartAt = Never;
             return row.ETag;
         }
-        // A later read finds a distant first tick again, if the table records it.
-        FirstTicks.OnSeen(row, moment, isOwed: !row.IsNew || IsNear(entry.StartAt));
+        // A later read finds a distant first tick again.
+        FirstTicks.OnSeen(row, moment, isOwed: IsNear(entry.StartAt));
         return BeforeFirstTick(entry).ETag;
     }
 
@@ -157,10 +165,11 @@ internal sealed partial class WriteOnceReminderTable : IReminderTable, IAsyncDis
         }
     }
 
-    public ValueTask DisposeAsync()
+    public void Dispose()
     {
         FirstTicks.RemoveAll(static _ => true);
-        return _store.IsValueCreated ? Store.DisposeAsync() : default;
+        if (_store.IsValueCreated)
+            Store.Dispose();
     }
 
     private async Task<ReminderTableData> ReadAsync(ReminderSelection selection, CancellationToken cancellationToken)

@@ -31,10 +31,6 @@ public sealed class DrillTests
         await host.AwaitsBackupAsync();
         await cluster.RestoreMomentAsync(backups.Path, new() { Drill = true }, null, Token);
         await started;
-        // The table takes these rules some seconds after the first start of a cluster.
-        await Eventually.IsAsync("the table records first ticks", () =>
-            Get<Reminders.WriteOnceReminderTable>(drill).Store.OpenAsync(Token)
-        );
         await Get<IGrainFactory>(drill).GetGrain<IAlarmGrain>(alarm).SetAsync(TimeSpan.Zero, TimeSpan.FromDays(1));
         await drill.StopAsync();
         await drill.StartAsync(_ => Build(drill, trial, restore: true));

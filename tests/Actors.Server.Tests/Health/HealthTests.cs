@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using Actors.Protocol.Log;
 using Actors.Protocol.Register;
 using Actors.Server.Health;
@@ -60,15 +59,13 @@ public sealed class HealthTests(ClusterFixture fixture)
     }
 
     /// <summary>No grain has used the directory since the start.</summary>
-    [Theory]
-    [InlineData("reminders/{0}")]
-    [InlineData("directory/{1}/strong/2")]
-    public async Task A_node_that_cannot_follow_one_of_our_machines_votes_and_is_not_healthy_from_its_start_on(string machine)
+    [Fact]
+    public async Task A_node_that_cannot_follow_one_of_our_machines_votes_and_is_not_healthy_from_its_start_on()
     {
         await using var nodes = new NodeSet();
         await nodes.StartAsync((silo, node) => silo.UseWriteOnce(o => nodes.Fill(o, node)));
         var ids = nodes.Services("n1").GetRequiredService<IOptions<ClusterOptions>>().Value;
-        var log = string.Format(CultureInfo.InvariantCulture, machine, ids.ServiceId, ids.ClusterId);
+        var log = $"directory/{ids.ClusterId}/strong/2";
         VersionStep[] steps = [new(VersionStepKind.Ask, 99), new(VersionStepKind.Take, 99)];
         var batch = new SlotBatch([.. steps.Select(step => new LogEntry(new EntryId(Guid.NewGuid(), 0), step.Encode()))]);
         var registers = nodes.Services("n1").GetRequiredService<SiloRegisters>().Registers;
@@ -78,9 +75,7 @@ public sealed class HealthTests(ClusterFixture fixture)
         await nodes.StartAsync(
             "n3",
             NodeSet.Build(builder =>
-                builder.UseOrleans(silo =>
-                    silo.UseWriteOnce(o => nodes.Fill(o, "n3")).UseWriteOnceReminders().AddWriteOnceGrainDirectory("strong")
-                )
+                builder.UseOrleans(silo => silo.UseWriteOnce(o => nodes.Fill(o, "n3")).AddWriteOnceGrainDirectory("strong"))
             )
         );
 

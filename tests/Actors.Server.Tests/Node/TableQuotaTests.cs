@@ -2,16 +2,14 @@ using System.Text.Json;
 using Actors.Infrastructure;
 using Actors.Log.Machines;
 using Actors.Protocol.Activations;
-using Actors.Protocol.Node.Identity;
 using Actors.Server.GrainDirectory;
 using Actors.Server.Node;
-using Actors.Server.Reminders;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.GrainDirectory;
 
 namespace Actors.Server.Tests;
 
-/// <summary>The state machines of reminders and grain directories refuse to grow before their snapshots stop.</summary>
+/// <summary>The state machines of grain directories refuse to grow before their snapshots stop.</summary>
 public sealed class TableQuotaTests
 {
     private const int Keys = 5;
@@ -26,26 +24,24 @@ public sealed class TableQuotaTests
     public async Task Callers_of_grains_are_told_why_the_list_of_problems_names_the_tables_and_there_is_room_after_removals()
     {
         await using var nodes = new NodeSet();
-        await nodes.StartInFormatAsync(FormatRange.V15, silo =>
-            silo.UseWriteOnceReminders()
-                .AddWriteOnceGrainDirectory(BusyGrain.Directory)
-                .Services.AddSingleton(new TableQuota(new MachineQuota(Keys: Keys)))
+        await nodes.StartAsync(
+            (silo, node) =>
+                silo.UseWriteOnce(o => nodes.Fill(o, node))
+                    .AddWriteOnceGrainDirectory(BusyGrain.Directory)
+                    .Services.AddSingleton(new TableQuota(new MachineQuota(Keys: Keys)))
         );
         var silo = nodes.Services("n1");
-        var (grains, table) = (silo.GetRequiredService<IGrainFactory>(), silo.GetRequiredService<IReminderTable>());
+        var grains = silo.GetRequiredService<IGrainFactory>();
         var directory = silo.GetRequiredKeyedService<IGrainDirectory>(BusyGrain.Directory);
-        var alarms = FillAsync(key => grains.GetGrain<IAlarmGrain>(key).SetAsync(Day, Day), key => true);
-        var activations = FillAsync(key => grains.GetGrain<IBusyGrain>(key).CallAsync(), key => IdOf(key).GetUniformHashCode() % 4 == 0);
-        var ((set, alarm, noReminder), (active, busy, noActivation)) = (await alarms, await activations);
+        var (active, busy, noActivation) = await FillAsync(
+            key => grains.GetGrain<IBusyGrain>(key).CallAsync(),
+            key => IdOf(key).GetUniformHashCode() % 4 == 0
+        );
 
-        Assert.Contains("5 reminders. Nothing was changed. Unregister reminders", noReminder, StringComparison.Ordinal);
         Assert.Contains("5 registrations. Nothing was changed. Let idle grains", noActivation, StringComparison.Ordinal);
-        await Eventually.IsAsync("both are problems", async () => (await FindAsync()).Count() == 2);
-        Assert.Equal(["directory/default/strong/0", "reminders/default"], (await FindAsync()).Order());
-        await grains.GetGrain<IAlarmGrain>(set[0]).SetAsync(2 * Day, Day);
+        await Eventually.IsAsync("it is a problem", async () => (await FindAsync()).Any());
+        Assert.Equal(["directory/default/strong/0"], await FindAsync());
 
-        foreach (var row in (await table.ReadRows(0, 0)).Reminders)
-            Assert.True(await table.RemoveRow(row.GrainId, row.ReminderName, row.ETag!));
         foreach (var key in active)
             await Eventually.IsAsync("it is unregistered", async () =>
             {
@@ -54,7 +50,6 @@ public sealed class TableQuotaTests
                 await directory.Unregister(address);
                 return false;
             });
-        await grains.GetGrain<IAlarmGrain>(alarm).SetAsync(Day, Day);
         await grains.GetGrain<IBusyGrain>(busy).CallAsync();
         Assert.Empty(await FindAsync());
 
@@ -67,18 +62,6 @@ public sealed class TableQuotaTests
     }
 
     [Fact]
-    public void Reminders_count_for_at_least_what_they_take_in_a_snapshot()
-    {
-        var longest = new Schedule(DateTime.SpecifyKind(DateTime.MaxValue.AddDays(-1), DateTimeKind.Local), TimeSpan.MinValue);
-        foreach (var text in Texts)
-        {
-            var before = ReminderState.Empty with { Version = 1L << 53 };
-            var after = before.ApplyWithTicks(new ReminderCommand(text, uint.MaxValue, text, longest) { IsNew = true }).State;
-            Assert.InRange(after.Size.Bytes - (Json(after).Length - Json(before).Length), 1, 200);
-        }
-    }
-
-    [Fact]
     public void Registrations_count_for_at_least_what_they_take_in_a_snapshot()
     {
         var silo = SiloAddress.FromParsableString($"fe80:1111:2222:3333:4444:5555:6666:7777:65535@{int.MaxValue}").ToParsableString();
@@ -88,31 +71,6 @@ public sealed class TableQuotaTests
         {
             var after = before.Apply(new DirectoryCommand(text, entry, Day)).State;
             Assert.InRange(after.Size.Bytes - before.Size.Bytes - (Json(after).Length - Json(before).Length), 0, 100);
-        }
-    }
-
-    [Fact]
-    public void Reminders_beyond_the_quota_can_be_changed_and_removed_and_count_as_in_a_process_that_starts()
-    {
-        var limit = new MachineLimit<ReminderState>(new MachineQuota(Keys: 1), state => state.Size, "", "");
-        var state = Texts.Aggregate(ReminderState.Empty, (state, text) => state.ApplyWithTicks(Set("g", text)).State);
-        Assert.Equal(new ReminderResult(false, 4) { OverQuota = true }, Apply(Set("g", "new")));
-        Assert.True(Apply(Set("g", Texts[1]) with { IsNew = true }).Done);
-        Assert.True(Apply(new ReminderCommand("g", 0, Texts[1], null, 5) { HasTicked = true }).Done);
-        Assert.True(Apply(new ReminderCommand("g", 0, Texts[2], null, 3)).Done);
-        Assert.True(Apply(Set("other", "")).OverQuota);
-        Assert.True(Apply(new ReminderCommand(null, 0, "", null)).Done);
-        Assert.Equal("""{"done":true,"version":6}""", Json(Apply(Set("other", ""))));
-        Assert.StartsWith("""{"version":6,"grains":{"other":{"hash":0,""", Json(state), StringComparison.Ordinal);
-        Assert.DoesNotContain("size", Json(state), StringComparison.Ordinal);
-
-        static ReminderCommand Set(string grain, string name) => new(grain, 0, name, new Schedule(DateTime.UnixEpoch, Day));
-
-        ReminderResult Apply(ReminderCommand command)
-        {
-            (state, var result) = state.ApplyWithin(limit, command);
-            Assert.Equal(Read(state).Size, state.Size);
-            return result;
         }
     }
 

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using System.Runtime.ExceptionServices;
 using Actors.Infrastructure;
 using Actors.Server.Reminders;
 using Microsoft.Extensions.DependencyInjection;
@@ -32,17 +31,18 @@ public sealed class FirstTickTests
             cluster.StartWithAsync("n2", silo => Filtered(silo, hasReminders: false)),
             cluster.StartWithAsync("n3", silo => Filtered(silo, hasReminders: false))
         );
-        var table = await RecordingTableAsync(cluster.Services("n1"));
-        Exception[] failures =
+        var table = TableOf(cluster.Services("n1"));
+        // Each handler has its own exception. A throw clears the stack trace of a shared one, which then looks like a filter's refusal.
+        Func<Exception>[] failures =
         [
-            new UnauthorizedAccessException(),
-            new TimeoutException(),
-            new OperationCanceledException(),
-            new SiloUnavailableException(),
-            new InconsistentStateException(),
-            UnknownOutcomeException.Overloaded("Shed."),
-            new OrleansException("Shed.", UnknownOutcomeException.Overloaded("Shed.")),
-            new OwnException(),
+            () => new UnauthorizedAccessException(),
+            () => new TimeoutException(),
+            () => new OperationCanceledException(),
+            () => new SiloUnavailableException(),
+            () => new InconsistentStateException(),
+            () => UnknownOutcomeException.Overloaded("Shed."),
+            () => new OrleansException("Shed.", UnknownOutcomeException.Overloaded("Shed.")),
+            () => new OwnException(),
         ];
         Sleeper[] sleepers =
         [
@@ -50,12 +50,15 @@ public sealed class FirstTickTests
             new("activation"),
             .. Filters.Select(filter => new Sleeper(filter) { RefusalsMax = 2 }),
             .. Filters.Select(filter => new Sleeper($"{filter} afterwards")),
-            .. Filters.Select(filter => new Sleeper($"{filter} hides exceptions") { Handler = () => throw failures[0] }),
+            .. Filters.Select(filter => new Sleeper($"{filter} hides exceptions") { Handler = () => throw failures[0]() }),
             .. Filters.Select(filter => new Sleeper($"{filter} answers")),
-            .. Filters[..2].Select(filter => new Sleeper($"{filter} leaves the scheduler") { Handler = () => throw failures[0] }),
-            .. Filters[3..].Select(filter => new Sleeper($"{filter} clears the context") { Handler = () => throw failures[0] }),
-            .. failures.Select(failure => new Sleeper($"throws {failure.GetType().Name}") { Handler = () => throw failure }),
-            .. failures.Select(failure => new Sleeper($"faults {failure.GetType().Name}") { Handler = () => Task.FromException(failure) }),
+            .. Filters[..2].Select(filter => new Sleeper($"{filter} leaves the scheduler") { Handler = () => throw failures[0]() }),
+            .. Filters[3..].Select(filter => new Sleeper($"{filter} clears the context") { Handler = () => throw failures[0]() }),
+            .. failures.Select(failure => new Sleeper($"throws {failure().GetType().Name}") { Handler = () => throw failure() }),
+            .. failures.Select(failure => new Sleeper($"faults {failure().GetType().Name}")
+            {
+                Handler = () => Task.FromException(failure()),
+            }),
         ];
 
         await SetAsync(cluster.Grains("n1"), sleepers);
@@ -84,7 +87,7 @@ public sealed class FirstTickTests
                 .AddOutgoingGrainCallFilter(WatchAsync)
                 .Configure<SiloMessagingOptions>(o => o.ResponseTimeout = TimeSpan.FromSeconds(10))
         );
-        var table = await RecordingTableAsync(cluster.Services("n1"));
+        var table = TableOf(cluster.Services("n1"));
         Sleeper[] sleepers = [new("slow handler") { Handler = TimeoutAsync }, .. Filters[2..].Select(Hesitating)];
 
         await SetAsync(cluster.Grains("n1"), sleepers);
@@ -116,7 +119,7 @@ public sealed class FirstTickTests
     {
         await using var cluster = await SiloCluster.StartAsync(1, 1, silo: silo => Filtered(silo, hasReminders: true));
         var (silo, grains, watch) = (cluster.Services("n1"), cluster.Grains("n1"), Stopwatch.StartNew());
-        var table = await RecordingTableAsync(silo);
+        var table = TableOf(silo);
         Sleeper[] sleepers = [Refusing(), Refusing(), Refusing()];
         var (removed, postponed, renewed) = (sleepers[0], sleepers[1], sleepers[2]);
         await SetAsync(grains, sleepers);
@@ -153,7 +156,6 @@ public sealed class FirstTickTests
             cluster.StartWithAsync("n2", silo => Filtered(silo, hasReminders: false)),
             cluster.StartWithAsync("n3", silo => Filtered(silo, hasReminders: false))
         );
-        await RecordingTableAsync(cluster.Services("n1"));
         var sleepers = Enumerable.Range(0, 20).Select(_ => Refusing()).ToArray();
         await SetAsync(cluster.Grains("n1"), sleepers);
         await Eventually.IsAsync(() => sleepers.All(sleeper => sleeper.Refused > 0));
@@ -164,7 +166,7 @@ public sealed class FirstTickTests
         foreach (var sleeper in sleepers)
             sleeper.RefusalsMax = 0;
 
-        await AssertEachBeganOnceAsync(await RecordingTableAsync(cluster.Services("n2")), sleepers);
+        await AssertEachBeganOnceAsync(TableOf(cluster.Services("n2")), sleepers);
     }
 
     /// <summary>The inactive grains cannot read their state. The handler of the active one fails to write.</summary>
@@ -178,7 +180,7 @@ public sealed class FirstTickTests
             silo.UseWriteOnceReminders().AddWriteOnceGrainStorageAsDefault().AddOutgoingGrainCallFilter(HoldAsync)
         );
         var (guest, grains) = (nodes.Services("guest"), nodes.Services("guest").GetRequiredService<IGrainFactory>());
-        var table = await RecordingTableAsync(guest);
+        var table = TableOf(guest);
         var inactive = Enumerable.Range(0, 60).Select(_ => new Sleeper()).ToArray();
         var active = new Sleeper("active")
         {
@@ -192,7 +194,7 @@ public sealed class FirstTickTests
         await Eventually.IsAsync(() => failed.Count == inactive.Length + 1);
         await Task.WhenAll(RestartAsync("n2"), RestartAsync("n3"));
 
-        table.Share!.OnWritten(null);
+        table.Share!.ReadSoon();
         await AssertEachBeganOnceAsync(table, [.. inactive, active]);
 
         static void WithoutSleepers(IServiceCollection services) =>
@@ -223,18 +225,6 @@ public sealed class FirstTickTests
         }
     }
 
-    /// <summary>The frames are those of a silo of 0.8.</summary>
-    [Theory]
-    [InlineData("Orleans.Runtime.TaskRequest.CompleteInvokeAsync(Task resultTask)", "ReceiveAsync", true)]
-    [InlineData("Orleans.Runtime.TaskRequest.Invoke()", "ReceiveAsync", true)]
-    [InlineData("Shop.TenantFilter.Invoke(IIncomingGrainCallContext context)", "ReceiveAsync", false)]
-    [InlineData("Orleans.Runtime.TaskRequest.Invoke()", "RepeatAsync", false)]
-    public void The_stack_trace_tells_whether_a_handler_on_an_earlier_silo_has_begun(string frame, string filter, bool hasBegun)
-    {
-        var trace = $"   at {frame}\n   at Actors.Server.Reminders.TickDelivery.{filter}(IIncomingGrainCallContext context)";
-        Assert.Equal(hasBegun, TickDelivery.IsFromEarlierHandler(ExceptionDispatchInfo.SetRemoteStackTrace(new OwnException(), trace)));
-    }
-
     private static Sleeper Refusing() => new("late incoming") { RefusalsMax = int.MaxValue };
 
     private static ISiloBuilder Filtered(ISiloBuilder silo, bool hasReminders)
@@ -248,12 +238,7 @@ public sealed class FirstTickTests
             .AddIncomingGrainCallFilter(call => Sleeper.FilterAsync("late incoming", call, call.Invoke));
     }
 
-    private static async Task<WriteOnceReminderTable> RecordingTableAsync(IServiceProvider silo)
-    {
-        var table = silo.GetRequiredService<WriteOnceReminderTable>();
-        await Eventually.IsAsync("the table records first ticks", () => table.Store.OpenAsync(End));
-        return table;
-    }
+    private static WriteOnceReminderTable TableOf(IServiceProvider silo) => silo.GetRequiredService<WriteOnceReminderTable>();
 
     private static Task SetAsync(IGrainFactory grains, Sleeper[] sleepers) =>
         Task.WhenAll(sleepers.Select(sleeper => sleeper.In(grains).SetAsync(TimeSpan.Zero, Year)));
@@ -266,7 +251,7 @@ public sealed class FirstTickTests
             async () =>
             {
                 // A note that has failed is made again when Orleans reads the table.
-                table.Share!.OnWritten(null);
+                table.Share!.ReadSoon();
                 var stored = sleepers.Select(sleeper => table.Store.FindAsync(GrainId.Create("sleeper", sleeper.Key), "wake", End));
                 return Array.TrueForAll(await Task.WhenAll(stored), row => !row!.IsNew);
             }

@@ -3,8 +3,10 @@ using System.Reflection;
 using Actors.GrainState.Versions;
 using Actors.Infrastructure;
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
+using Actors.Server.Background;
 using Actors.Server.Node;
 using Actors.Server.Reminders;
 using Microsoft.Extensions.DependencyInjection;
@@ -15,33 +17,34 @@ using Orleans.Configuration;
 namespace Actors.Server.Tests;
 
 /// <summary>The reminder table of one silo, without the silo.</summary>
-internal sealed class MemoryTable : ILogRegisters, IAsyncDisposable
+internal sealed class MemoryTable : ILogRegisters, IDisposable
 {
     public static readonly DateTime Start = new(2026, 12, 18, 12, 0, 0, DateTimeKind.Utc);
 
     private readonly ILogRegisters _real;
+    private readonly ServiceProvider _services;
     private int _listed;
 
-    public MemoryTable(ILogRegisters real, int format, string serviceId = "default")
+    public MemoryTable(ILogRegisters real, string serviceId = "default", TimeProvider? jobTime = null)
     {
-        (_real, Format) = (real, format);
-        var services = new ServiceCollection()
+        _real = real;
+        _services = new ServiceCollection()
             .AddLogging()
+            .AddSingleton(new Scheduler(jobTime ?? TimeProvider.System))
             .AddSingleton<IRegisters>(this)
             .AddSingleton(new SiloRegisters(this, null!))
             .AddSingleton(new GrainLogs(() => this, TimeSpan.FromSeconds(30), TimeProvider.System))
             .AddSingleton<IGrainContextAccessor>(new Accessor(this))
             .BuildServiceProvider();
         var cluster = Options.Create(new ClusterOptions { ServiceId = serviceId });
-        Table = new(services, cluster, Options.Create(new ReminderOptions()), TimeProvider.System, NullLoggerFactory.Instance);
+        Table = new(_services, cluster, Options.Create(new ReminderOptions()), TimeProvider.System, NullLoggerFactory.Instance);
     }
 
     public WriteOnceReminderTable Table { get; }
 
     public ReminderStore Store => Table.Store;
 
-    /// <summary>The format that this silo knows of.</summary>
-    public int Format { get; set; }
+    public int Format => FormatRange.V16;
 
     /// <summary>Whether Orleans' reminder service makes the calls.</summary>
     public bool IsScheduled { get; set; }
@@ -49,7 +52,7 @@ internal sealed class MemoryTable : ILogRegisters, IAsyncDisposable
     /// <summary>How many rows it has got in pages.</summary>
     public int Listed => _listed;
 
-    /// <summary>Runs before each proposal and each page, and gets the key or the prefix.</summary>
+    /// <summary>Runs before each proposal, trim and page, and gets the key or the prefix.</summary>
     public Func<string, Task> Before { get; set; } = _ => Task.CompletedTask;
 
     public static ReminderEntry Entry(string grain, string name = "r", string type = "test") =>
@@ -61,12 +64,9 @@ internal sealed class MemoryTable : ILogRegisters, IAsyncDisposable
             Period = TimeSpan.FromMinutes(1),
         };
 
-    public async Task ConvertAsync(int step = 7, Func<Task>? afterStep = null)
-    {
-        await Store.CopyAllAsync(() => step, (_, _, _) => afterStep?.Invoke() ?? Task.CompletedTask, default);
-        Assert.True(await Store.IsCopiedAsync(default));
-        await Store.EraseMachineAsync(default);
-    }
+    /// <summary>Another store on this silo.</summary>
+    public ReminderStore NewStore(bool isOnlyShown, Func<CancellationToken, Task<int>> countEarlier) =>
+        new(_services, "default", isOnlyShown, static () => null, countEarlier);
 
     public async Task<Outcome> ProposeSystemAsync(SystemKey key, Proposal proposal, CancellationToken cancellationToken)
     {
@@ -89,9 +89,13 @@ internal sealed class MemoryTable : ILogRegisters, IAsyncDisposable
 
     public Task<Proposal> WaitAsync(RegisterKey key, CancellationToken cancellationToken) => _real.WaitAsync(key, cancellationToken);
 
-    public Task<int> TrimAsync(SlotKey below, CancellationToken cancellationToken) => _real.TrimAsync(below, cancellationToken);
+    public async Task<int> TrimAsync(SlotKey below, CancellationToken cancellationToken)
+    {
+        await Before(below.FloorKey.Value);
+        return await _real.TrimAsync(below, cancellationToken);
+    }
 
-    public ValueTask DisposeAsync() => Table.DisposeAsync();
+    public void Dispose() => Table.Dispose();
 
     private sealed class Accessor(MemoryTable silo) : IGrainContextAccessor
     {

@@ -3,7 +3,6 @@ using System.Net;
 using Actors.Protocol.Declarations;
 using Actors.Server.Declarations;
 using Actors.Server.Reminders;
-using Actors.Server.Sharing;
 using Orleans.Metadata;
 
 namespace Actors.Server.Tests;
@@ -26,22 +25,9 @@ public sealed class ReminderOwnersTests
     [InlineData("C RC SC", "none", true)]
     public void Only_silos_with_the_table_tick_and_those_with_the_class_first(string silos, string owners, bool ticks)
     {
-        var all = new ReminderOwners(Parse(silos), "shop", new HashSet<SiloAddress>(), new());
+        var all = new ReminderOwners(Parse(silos), "shop", new());
         Assert.Equal(owners, string.Join(' ', Grains.Select(grain => all.OwnerOf(grain)?.Name ?? "none").Distinct().Order()));
         Assert.Equal(ticks, all.HasClass(Grains[0].Type));
-    }
-
-    [Fact]
-    public void A_silo_of_the_last_release_keeps_its_part_of_the_whole_ring_and_gets_no_more()
-    {
-        var silos = Parse("TC TC -");
-        silos[0] = silos[0] with { Declaration = null };
-        var (owners, ring) = (
-            new ReminderOwners(silos, "shop", new HashSet<SiloAddress> { silos[0].Address }, new()),
-            new SiloRing(silos, new())
-        );
-        foreach (var grain in Grains)
-            Assert.Equal(ring.OwnerOf(grain.GetUniformHashCode())!.Name == "0" ? "0" : "1", owners.OwnerOf(grain)?.Name);
     }
 
     private static List<RunningSilo> Parse(string silos) => [.. silos.Split(' ').Select(Silo)];

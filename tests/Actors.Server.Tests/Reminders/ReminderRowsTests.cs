@@ -2,7 +2,6 @@ using Actors.GrainState.Listing;
 using Actors.GrainState.Versions;
 using Actors.Operations;
 using Actors.Protocol.Feeds;
-using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Reminders;
 using static Actors.Server.Tests.MemoryTable;
@@ -17,13 +16,17 @@ public sealed class ReminderRowsTests : IAsyncLifetime
     private readonly MemoryRegisters _registers = new();
     private readonly MemoryTable _silo;
 
-    public ReminderRowsTests() => _silo = new(_registers, FormatRange.V16);
+    public ReminderRowsTests() => _silo = new(_registers);
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    public ValueTask InitializeAsync() => new(_silo.ConvertAsync());
+    public ValueTask InitializeAsync() => new(_silo.Store.OpenAsync(Token));
 
-    public ValueTask DisposeAsync() => _silo.DisposeAsync();
+    public ValueTask DisposeAsync()
+    {
+        _silo.Dispose();
+        return default;
+    }
 
     [Fact(Timeout = Hang.AfterMs)]
     public async Task A_part_of_the_ring_and_a_grain_cost_their_own_rows_and_one_probe()
@@ -110,7 +113,7 @@ public sealed class ReminderRowsTests : IAsyncLifetime
     public async Task Rows_belong_to_their_service_and_are_no_states(string text, int times)
     {
         var serviceId = string.Concat(Enumerable.Repeat(text, times));
-        await using var other = new MemoryTable(_registers, FormatRange.V16, serviceId);
+        using var other = new MemoryTable(_registers, serviceId);
         var entry = Entry("a/b", type: "Sales/Quote");
         await other.Table.UpsertRow(entry);
 

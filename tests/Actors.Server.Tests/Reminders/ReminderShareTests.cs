@@ -107,7 +107,6 @@ public sealed class ReminderShareTests : IAsyncDisposable
         await _nodes.StartAsync(
             (silo, node) => configure(WithReminders(silo.UseWriteOnce(o => _nodes.Fill(o, node)).UseWriteOnce(o => o.Acceptors = 1)))
         );
-        var erased = new SlotKey(Names.Stages, ReminderStages.Erased).Key;
-        await Node.GetRequiredService<IRegisters>().WaitAsync(erased, Token);
+        await Table.Store.OpenAsync(Token);
     }
 }

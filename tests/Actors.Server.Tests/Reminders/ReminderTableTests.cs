@@ -1,6 +1,5 @@
 using System.Reflection;
 using Actors.Operations;
-using Actors.Protocol.Node.Identity;
 using Actors.Server.Reminders;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting.Internal;
@@ -12,26 +11,25 @@ using static Actors.Server.Tests.MemoryTable;
 namespace Actors.Server.Tests;
 
 /// <summary>Reminders in registers behave as Orleans asks of each reminder table. Each table here is that of another silo.</summary>
-public abstract class ReminderTableTests : IAsyncDisposable
+public sealed class ReminderTableTests : IDisposable
 {
     private readonly MemoryRegisters _registers = new();
     private readonly MemoryTable _silo;
     private readonly WriteOnceReminderTable _one,
         _other;
 
-    private ReminderTableTests(int format)
+    public ReminderTableTests()
     {
-        _silo = new(_registers, format);
-        (_one, _other) = (_silo.Table, new MemoryTable(_registers.Connect(), format).Table);
+        _silo = new(_registers);
+        (_one, _other) = (_silo.Table, new MemoryTable(_registers.Connect()).Table);
     }
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    public async ValueTask DisposeAsync()
+    public void Dispose()
     {
-        GC.SuppressFinalize(this);
-        await _silo.DisposeAsync();
-        await _other.DisposeAsync();
+        _silo.Dispose();
+        _other.Dispose();
     }
 
     [Theory]
@@ -169,7 +167,6 @@ public abstract class ReminderTableTests : IAsyncDisposable
     [Fact(Timeout = Hang.AfterMs)]
     public async Task Orleans_gets_only_the_reminders_that_are_due_soon()
     {
-        await Eventually.IsAsync("first ticks are recorded", () => _one.Store.OpenAsync(Token));
         var (soon, distant) = (Entry("soon"), Entry("distant"));
         (soon.StartAt, distant.StartAt) = (DateTime.UtcNow.AddMinutes(5), DateTime.UtcNow.AddDays(1));
         _silo.IsScheduled = true;
@@ -242,31 +239,6 @@ public abstract class ReminderTableTests : IAsyncDisposable
             new TickReceipt(silo, time, NullLogger<TickReceipt>.Instance).Invoke(DispatchProxy.Create<IIncomingGrainCallContext, Tick>())
         );
         Assert.IsNotType<OrleansMessageRejectionException>(received, exactMatch: false);
-    }
-
-    /// <summary>Silos of the release before know no ticks. Beside them, the state must be the one that they have.</summary>
-    [Fact]
-    public void Only_the_second_version_of_the_rules_knows_new_reminders()
-    {
-        var set = new ReminderCommand("grain", 7, "0", new Schedule(Start, TimeSpan.FromHours(1))) { IsNew = true };
-        var ticked = new ReminderCommand("grain", 7, "0", null, IfVersion: 1) { HasTicked = true };
-        Assert.False(ReminderState.Empty.Apply(set).State.Find("grain", "0")!.IsNew);
-
-        var (state, _) = ReminderState.Empty.ApplyWithTicks(set);
-        Assert.True(state.Find("grain", "0")!.IsNew);
-        Assert.False(state.ApplyWithTicks(ticked with { IfVersion = 2 }).Result.Done);
-        var (after, result) = state.ApplyWithTicks(ticked);
-        Assert.Equal(new ReminderResult(Done: true, 1), result);
-        Assert.Equal(ReminderState.Empty.Apply(set).State.Find("grain", "0"), after.Find("grain", "0"));
-    }
-
-    public sealed class InTheMachine() : ReminderTableTests(FormatRange.V15);
-
-    public sealed class DuringTheConversion() : ReminderTableTests(FormatRange.V16);
-
-    public sealed class InRows() : ReminderTableTests(FormatRange.V16), IAsyncLifetime
-    {
-        public ValueTask InitializeAsync() => new(_silo.ConvertAsync());
     }
 
     /// <summary>The call of a grain whose silo has died. The third attempt finds another silo.</summary>

@@ -21,7 +21,6 @@ public sealed class RemindersTests
         var often = await SetAsync(nodes, "n1", TimeSpan.Zero, TimeSpan.FromSeconds(1), count: 1);
         await RingAsync("its registration", often, times: 2);
 
-        await Eventually.IsAsync("the silos know which reminders are new", () => TableOf(nodes).Store.OpenAsync(End));
         // The registration alone takes longer than the due time.
         var ticked = await SetAsync(nodes, "n1", TimeSpan.Zero, Hour, count: 20);
         await RingAsync("their registration", ticked);
@@ -55,7 +54,6 @@ public sealed class RemindersTests
         );
         var services = nodes.Services("n1");
         var table = services.GetRequiredService<WriteOnceReminderTable>();
-        await Eventually.IsAsync("the table records first ticks", () => table.Store.OpenAsync(End));
 
         foreach (var alarm in (string[])[slow, lost])
             await services.GetRequiredService<IGrainFactory>().GetGrain<IAlarmGrain>(alarm).SetAsync(TimeSpan.Zero, Hour);
@@ -64,7 +62,7 @@ public sealed class RemindersTests
         await Eventually.IsAsync("the lost tick is recorded", async () =>
         {
             // Has Orleans read the table now, instead of within five minutes.
-            table.Share!.OnWritten(null);
+            table.Share!.ReadSoon();
             return await NewAsync(table) is [];
         });
 

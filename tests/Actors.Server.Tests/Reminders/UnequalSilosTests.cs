@@ -1,9 +1,7 @@
 using Actors.Server.Reminders;
-using Actors.Server.Sharing;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Configuration;
 using Orleans.Runtime.Placement;
-using Orleans.Runtime.Services;
 
 namespace Actors.Server.Tests;
 
@@ -24,16 +22,6 @@ public sealed class UnequalSilosTests
         );
         var alarms = await SetAsync(cluster, "n2", TimeSpan.Zero, Second);
         await RingAsync(alarms);
-
-        // What serves beside 0.5: the ring is that of Orleans, and a silo's answer shows whether it has reminders.
-        var (n1, earlier) = (cluster.Services("n1"), new EarlierReminders(cluster.Services("n1")));
-        var silos = n1.GetRequiredService<KnownSilos>();
-        await Eventually.IsAsync("n1 knows all", () => Task.FromResult(silos.Current.Silos.Count == 3));
-        var (ours, theirs) = (new SiloRing(silos.Current.Silos, new()), new OrleansRing(n1));
-        foreach (var hash in alarms.Select(alarm => GrainId.Create("alarm", alarm).GetUniformHashCode()).Append(0u).Append(uint.MaxValue))
-            Assert.Equal(theirs.OwnerOf(hash), ours.OwnerOf(hash)!.Address);
-        foreach (var silo in silos.Current.Silos)
-            Assert.Equal(silo.Name != "n2", await earlier.HasServiceAsync(silo.Address, TestContext.Current.CancellationToken));
 
         await cluster.StopAsync("n3");
         await cluster.StartWithAsync("n3", silo => WithoutClass(WithReminders(silo)));
@@ -58,7 +46,6 @@ public sealed class UnequalSilosTests
             cluster.StartAsync("n3")
         );
         var (table, token) = (cluster.Services("n1").GetRequiredService<WriteOnceReminderTable>(), TestContext.Current.CancellationToken);
-        await Eventually.IsAsync("the silos know which reminders are new", () => table.Store.OpenAsync(token));
         var waiting = await SetAsync(cluster, "n3", 3 * Second, Hour);
         var overdue = DateTime.UtcNow + (4 * Second);
         await cluster.StopAsync("n3");
@@ -111,11 +98,5 @@ public sealed class UnequalSilosTests
         return Eventually.IsAsync("all alarms go off", () =>
             Task.FromResult(alarms.All(alarm => AlarmGrain.Rung(alarm) > before[alarm] + 1))
         );
-    }
-
-    private sealed class OrleansRing(IServiceProvider services) : GrainServiceClient<IReminderService>(services)
-    {
-        public SiloAddress OwnerOf(uint hash) =>
-            SystemTargetGrainId.TryParse(GetGrainService(hash).GetGrainId(), out var id) ? id.GetSiloAddress() : SiloAddress.Zero;
     }
 }

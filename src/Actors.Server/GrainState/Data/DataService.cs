@@ -39,11 +39,11 @@ internal interface IDataService : IGrainService
     [Alias("list-classes")]
     Task<byte[]> ListClassesAsync();
 
-    /// <summary>A <see cref="ReminderPage"/> as JSON.</summary>
+    /// <summary>A <see cref="ReminderPage"/> as JSON, for a silo of 0.9 during the conversion.</summary>
     [Alias("list-reminders")]
     Task<byte[]> ListRemindersAsync(string prefix, string? after, int limit);
 
-    /// <summary>The number of reminders of each grain type that is not among these.</summary>
+    /// <summary>The number of reminders of each grain type that is not among these, for such a silo.</summary>
     [Alias("count-classless-reminders")]
     Task<Dictionary<string, int>> CountClasslessRemindersAsync(HashSet<string> classes);
 

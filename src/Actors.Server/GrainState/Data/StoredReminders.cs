@@ -1,30 +1,26 @@
-using System.Text.Json;
+using System.Collections.Concurrent;
 using Actors.Infrastructure;
 using Actors.Operations;
 using Actors.Protocol.Declarations;
-using Actors.Server.Background;
 using Actors.Server.Declarations;
 using Actors.Server.Features;
+using Actors.Server.Node;
 using Actors.Server.Reminders;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.Server.Data;
 
-/// <summary>Shows and changes the reminders in the registers. Any silo can read rows. A change, or a read of their state machine, goes
-/// through a <i>keeper</i>: a silo that has their table. While none runs, this silo opens the table for a time.</summary>
+/// <summary>Shows and changes the reminders in the registers. Any silo can read rows. A change goes through a <i>keeper</i>: a silo
+/// that has their table. While none runs, this silo changes the rows itself.</summary>
 internal sealed class StoredReminders(
     IServiceProvider services,
     FeatureSilos silos,
     DataServices others,
     IGrainFactory grains,
-    ReminderList list,
-    [OwnClock] TimeProvider time
+    ReminderList list
 ) : IDisposable
 {
-    private readonly Watched<ReminderStore> _tables = new(
-        serviceId => new(services, serviceId, isOnlyShown: true, static () => null),
-        time
-    );
+    private readonly ConcurrentDictionary<string, ReminderStore> _tables = [];
 
     /// <summary>A keeper that answers, this silo if possible; null if there is none.</summary>
     /// <param name="serviceId">That of the table; null for any.</param>
@@ -36,24 +32,19 @@ internal sealed class StoredReminders(
     {
         Paging.Require(limit);
         var pages = new List<ReminderPage>();
-        foreach (var serviceId in await silos.ServiceIdsAsync(FeatureKinds.Reminders, token))
+        foreach (var serviceId in await ServiceIdsAsync(token))
             pages.Add(await ListAsync(serviceId, prefix, after, limit, token));
         return pages.Count == 0 ? null : ReminderList.Join(pages, limit);
     }
 
     /// <summary>The same from one table.</summary>
-    public async Task<ReminderPage> ListAsync(string serviceId, string prefix, string? after, int limit, CancellationToken token) =>
-        await FindReaderAsync(serviceId, token) is { } keeper
-            ? JsonSerializer.Deserialize(
-                await keeper.AskAsync(() => others.Of(keeper)!.ListRemindersAsync(prefix, after, limit), token),
-                OperatorJson.Default.ReminderPage
-            )!
-            : await list.ReadAsync(TableOf(serviceId), prefix, after, limit, token);
+    public Task<ReminderPage> ListAsync(string serviceId, string prefix, string? after, int limit, CancellationToken token) =>
+        list.ReadAsync(TableOf(serviceId), prefix, after, limit, token);
 
     /// <inheritdoc cref="ILiveData.RemoveReminderAsync"/>
     public async Task<bool> RemoveAsync(string grain, string name, CancellationToken cancellationToken)
     {
-        if (await silos.ServiceIdsAsync(FeatureKinds.Reminders, cancellationToken) is not [_, ..] serviceIds)
+        if (await ServiceIdsAsync(cancellationToken) is not [_, ..] serviceIds)
             throw NoTable();
         if (!GrainId.TryParse(grain, out var id) || name.Length == 0)
             return false;
@@ -73,27 +64,44 @@ internal sealed class StoredReminders(
             CancellationToken.None
         );
 
-    /// <inheritdoc cref="IDataService.CountClasslessRemindersAsync"/>
+    /// <inheritdoc cref="ReminderList.CountClasslessAsync"/>
     public async Task<Dictionary<string, int>> CountClasslessAsync(HashSet<string> classes, CancellationToken cancellationToken) =>
-        (await FindKeeperAsync(serviceId: null, cancellationToken))?.Declaration!.ServiceId is not { } serviceId ? []
-        : await FindReaderAsync(serviceId, cancellationToken) is { } keeper
-            ? await keeper.AskAsync(() => others.Of(keeper)!.CountClasslessRemindersAsync(classes), cancellationToken)
-        : await ReminderList.CountClasslessAsync(TableOf(serviceId), classes, cancellationToken);
+        (await FindKeeperAsync(serviceId: null, cancellationToken))?.Declaration!.ServiceId is not { } serviceId
+            ? []
+            : await ReminderList.CountClasslessAsync(TableOf(serviceId), classes, cancellationToken);
 
-    public void Dispose() => _tables.CloseAfter(TimeSpan.Zero);
+    public void Dispose()
+    {
+        foreach (var table in _tables.Values)
+            table.Dispose();
+    }
+
+    /// <summary>A cluster from before the roster shows its ServiceIds only in the names of its logs, until its application runs.</summary>
+    private async Task<IReadOnlyList<string>> ServiceIdsAsync(CancellationToken token)
+    {
+        if (await silos.ServiceIdsAsync(FeatureKinds.Reminders, token) is [_, ..] declared)
+            return declared;
+        var (scope, registers) = (
+            ServiceScope.Of(Feature.Of(FeatureKinds.Reminders))!,
+            services.GetRequiredService<SiloRegisters>().Registers
+        );
+        var logs = await LogListing.ReadAsync(request => registers.ReadRangeAsync(request, token), scope.Prefix, null, limit: 1000);
+        return [.. logs.Names.Select(log => scope.ServiceIdIn(log, silos.Own.ServiceId)).OfType<string>().Distinct()];
+    }
 
     private ReminderStore TableOf(string serviceId) =>
         silos.Own.ServiceId == serviceId && silos.Own.Find(FeatureKinds.Reminders)?.IsOurs() == true
             ? services.GetRequiredService<WriteOnceReminderTable>().Store
-            : _tables.Look(serviceId);
+            : _tables.GetOrAdd(serviceId, Open);
 
-    /// <summary>Another silo that has the state machine in memory; null if this silo reads by itself.</summary>
-    private async Task<RunningSilo?> FindReaderAsync(string serviceId, CancellationToken cancellationToken) =>
-        !await TableOf(serviceId).IsCopiedAsync(cancellationToken)
-        && await FindKeeperAsync(serviceId, cancellationToken) is { } keeper
-        && !silos.IsOwn(keeper)
-            ? keeper
-            : null;
+    private ReminderStore Open(string serviceId) =>
+        new(
+            services,
+            serviceId,
+            isOnlyShown: true,
+            static () => null,
+            async token => (await silos.RunningAsync(FeatureKinds.Reminders, serviceId, token))[""].Count()
+        );
 
     private async Task<bool> RemoveAsync(string serviceId, GrainId grain, string name, CancellationToken cancellationToken)
     {
@@ -102,7 +110,7 @@ internal sealed class StoredReminders(
                 () => grains.GetGrain<IDataGrain>(keeper.Name).RemoveReminderAsync(grain, name),
                 cancellationToken
             );
-        var table = _tables.Look(serviceId);
+        var table = TableOf(serviceId);
         foreach (var id in GrainTypes.ReadingsOf($"{grain}"))
         {
             await table.SettleAsync(id, name, cancellationToken);

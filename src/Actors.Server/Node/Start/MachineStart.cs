@@ -5,8 +5,8 @@ using Microsoft.Extensions.Options;
 
 namespace Actors.Server.Node.Start;
 
-/// <summary>Delays the end of a silo's start until it has read a state machine that it needs. So the first calls do not wait for it, and a
-/// silo that cannot follow the machine is never ready.</summary>
+/// <summary>Delays the end of a silo's start until it has read a state machine that it needs, or converted that of the reminders. So the
+/// first calls do not wait for it, and a silo that cannot follow a machine is never ready.</summary>
 /// <param name="read">Reads the machine.</param>
 /// <param name="options">The options of the registers.</param>
 internal sealed class MachineStart(Func<CancellationToken, Task> read, IOptions<WriteOnceOptions> options, [OwnClock] TimeProvider time)

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 using Actors.Log.Machines;
 using Actors.Protocol;
 
-namespace Actors.Server.Reminders;
+namespace Actors.Server.Upgrades;
 
 /// <summary>All reminders of a <see cref="ReminderMachine"/>.</summary>
 /// <param name="Version">How many reminders were ever set. A reminder's ETag is the version at which it was set.</param>
@@ -14,6 +14,9 @@ internal sealed record ReminderState(long Version, ImmutableDictionary<string, G
     private const int ReminderBytes = 192;
 
     public static readonly ReminderState Empty = new(0, ImmutableDictionary<string, GrainReminders>.Empty);
+
+    /// <summary>Part of the third rules. A replay must refuse the same commands, or later reminders would get other versions.</summary>
+    public static readonly MachineQuota Quota = new(Bytes: 256L << 20, Keys: 1_000_000);
 
     // Null until computed.
     private Counted? _size;
@@ -55,28 +58,13 @@ internal sealed record ReminderState(long Version, ImmutableDictionary<string, G
         };
 
     /// <summary>The third version of the rules. It has a quota.</summary>
-    public (ReminderState State, ReminderResult Result) ApplyWithin(MachineLimit<ReminderState> limit, ReminderCommand command) =>
-        ApplyWithTicks(command) is var after && limit.Allows(this, after.State)
+    public (ReminderState State, ReminderResult Result) ApplyWithin(MachineQuota quota, ReminderCommand command) =>
+        ApplyWithTicks(command) is var after && quota.Allows(Size, after.State.Size)
             ? after
             : (this, new ReminderResult(Done: false, Version) { OverQuota = true });
 
     /// <summary>A reminder of a grain; null if there is none.</summary>
     public StoredReminder? Find(string grain, string name) => Grains.GetValueOrDefault(grain)?.Reminders.GetValueOrDefault(name);
-
-    /// <summary>The same as a row.</summary>
-    public ReminderRow? Find(GrainId grain, string name) =>
-        $"{grain}" is var text && Grains.GetValueOrDefault(text) is { } all && all.IdOf(text) == grain
-            ? Find(text, name)?.ToRow(grain, name)
-            : null;
-
-    public IEnumerable<ReminderRow> Select(ReminderSelection selection) =>
-        from text in selection.Grain is { } only ? [$"{only}"] : Grains.Keys
-        let grain = Grains.GetValueOrDefault(text)
-        where grain is not null
-        let id = grain.IdOf(text)
-        where selection.Has(id)
-        from reminder in grain.Reminders
-        select reminder.Value.ToRow(id, reminder.Key);
 
     private (ReminderState, ReminderResult) Set(ReminderCommand command, StoredReminder reminder)
     {

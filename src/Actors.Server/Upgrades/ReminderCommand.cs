@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Actors.Server.Reminders;
+namespace Actors.Server.Upgrades;
 
 /// <summary>Sets or removes a reminder, notes its first tick, removes all, or freezes the machine.</summary>
 /// <param name="Grain">The text of the grain's id; null to remove the reminders of all grains.</param>
@@ -8,7 +8,7 @@ namespace Actors.Server.Reminders;
 /// <param name="Name">The name of the reminder.</param>
 /// <param name="Set">The schedule to set; null to remove the reminder.</param>
 /// <param name="IfVersion">The version that the reminder must have to be removed, or to have ticked.</param>
-internal sealed record ReminderCommand(string? Grain, uint Hash, string Name, Schedule? Set, long? IfVersion = null)
+internal sealed record ReminderCommand(string? Grain, uint Hash, string Name, StoredSchedule? Set, long? IfVersion = null)
 {
     /// <summary>With <see cref="Set"/>: the reminder has not ticked yet. A copy of another table's reminder may have.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
