@@ -16,7 +16,6 @@ public sealed class OrderList(IRegisters registers)
     /// <param name="limit">The most orders, from 1 on.</param>
     /// <param name="cancellationToken">Ends the call.</param>
     /// <exception cref="RegisterException">No quorum answers.</exception>
-    /// <exception cref="NotSupportedException">A node of an earlier release runs.</exception>
     public async Task<OrderPage> ListAsync(OrderState? state, string? after, int limit, CancellationToken cancellationToken = default)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(limit, 1);

@@ -20,7 +20,7 @@ public abstract class RegisterException(string fact, string advice, Exception? i
 [GenerateSerializer, Alias("actors.no-quorum-exception")]
 public sealed class NoQuorumException(string fact, string advice = "", Exception? inner = null) : RegisterException(fact, advice, inner)
 {
-    /// <summary>Whether the disks are the cause. A silo before 0.7 does not send this.</summary>
+    /// <summary>Whether the disks are the cause.</summary>
     [Id(0)]
     internal bool LacksRoom { get; init; }
 }

@@ -17,7 +17,7 @@ public enum ClusterAvailability
     Failing,
 }
 
-/// <summary>The first line of a status. It uses only what nodes of earlier releases report too.</summary>
+/// <summary>The first line of a status.</summary>
 internal static class Headlines
 {
     public static (ClusterAvailability Availability, string Text) Of(ClusterStatus status)

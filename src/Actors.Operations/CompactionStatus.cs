@@ -8,13 +8,13 @@ namespace Actors.Operations;
 /// <param name="SweepProblem">Why the sweep has left something; null if it has not.</param>
 internal sealed record CompactionStatus(IReadOnlyList<NodeCompaction> Nodes, long? Swept = null, string? SweepProblem = null)
 {
-    /// <summary>Null while the sweep runs, if it has failed, and from a node of 0.5.</summary>
+    /// <summary>Null while the sweep runs, and if it has failed.</summary>
     public KeptGrains? Kept { get; init; }
 
     /// <summary>The feeds that have not passed on all erasures. Null in the same cases.</summary>
     public IReadOnlyList<FeedStatus>? Feeds { get; init; }
 
-    /// <summary>What else may have traces of erased grains. Null in the same cases, and from a node of 0.8.</summary>
+    /// <summary>What else may have traces of erased grains. Null in the same cases.</summary>
     public IReadOnlyList<KeptData>? Stays { get; init; }
 
     /// <summary>Whether the sweep waits for the queues of streams.</summary>

@@ -54,7 +54,7 @@ public enum FeedPhase
     [JsonStringEnumMemberName("stopped")]
     Stopped,
 
-    /// <summary>It starts, or waits for the end of an upgrade.</summary>
+    /// <summary>It starts, or no silo has taken it over yet.</summary>
     [JsonStringEnumMemberName("waiting")]
     Waiting,
 

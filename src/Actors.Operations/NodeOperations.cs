@@ -7,8 +7,7 @@ namespace Actors.Operations;
 internal static class NodeOperations
 {
     private const string Force =
-            "Proceed although another node does not vote. If its disk is lost too, what only the lost stores held is lost permanently.",
-        NoHolds = "No node that answers runs 0.6 or later. Upgrade one node, and retry: no format begins before all are upgraded.";
+        "Proceed although another node does not vote. If its disk is lost too, what only the lost stores held is lost permanently.";
 
     public static readonly Operation<Nothing, ClusterStatus> Status = new("GET cluster")
     {
@@ -70,7 +69,6 @@ internal static class NodeOperations
         IsRetrySafe = true,
         Failures = FailureStyle.Nodes,
         Title = "The zones do not change",
-        IfUnknown = "The node runs an earlier release, which has no zones. Upgrade all nodes first.",
         Api = new("Moves nodes to zones", "All nodes must vote. Done when GET cluster shows the change as settled."),
     };
 
@@ -80,7 +78,6 @@ internal static class NodeOperations
         IsRetrySafe = true,
         Failures = FailureStyle.Nodes,
         Title = "The format is not held",
-        IfUnknown = NoHolds,
     };
 
     public static readonly Change<NextFormat> BeginFormat = new("POST cluster/format/begin")
@@ -89,7 +86,6 @@ internal static class NodeOperations
         IsRetrySafe = true,
         Failures = FailureStyle.Nodes,
         Title = "The format does not begin",
-        IfUnknown = NoHolds,
     };
 
     public static readonly Operation<Nothing, CompactionStatus> Compact = new("POST cluster/compact")
@@ -98,14 +94,9 @@ internal static class NodeOperations
         Outcome = status => string.Join(", ", OutcomesOf(status)),
         IsRetrySafe = true,
         HasProgress = true,
-        IfUnknown = "This node runs 0.4, which cannot compact its files. Upgrade all nodes to 0.5 or later.",
     };
 
-    public static readonly Operation<Comparison, SyncStatus> Sync = new("GET cluster/sync")
-    {
-        HasProgress = true,
-        IfUnknown = "This node runs 0.6 or earlier, which does not repair replicas. Upgrade all nodes first.",
-    };
+    public static readonly Operation<Comparison, SyncStatus> Sync = new("GET cluster/sync") { HasProgress = true };
 
     private static IEnumerable<string> OutcomesOf(CompactionStatus status) =>
         status

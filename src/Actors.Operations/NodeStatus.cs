@@ -47,14 +47,14 @@ public sealed record NodeStatus
     /// <summary>How far it has come with what it inherits from the other nodes; null if it has everything.</summary>
     public InheritanceProgress? Inherits { get; init; }
 
-    /// <summary>Whether the node has all its copies. Null in a cluster of one, before format 15, and before the first comparison.</summary>
+    /// <summary>Whether the node has all its copies. Null in a cluster of one, and before the first comparison.</summary>
     public NodeSync? Sync { get; init; }
 
     /// <summary>The latest format that its version reads: the cluster goes on to it when all nodes do. Null if it did not
     /// answer.</summary>
     public int? LatestFormat { get; init; }
 
-    /// <summary>Since when its process votes; null if it does not, or runs an earlier version.</summary>
+    /// <summary>Since when its process votes; null if it does not.</summary>
     public DateTimeOffset? VotesSince { get; init; }
 
     /// <summary>The registers whose decision its acceptors have learned since its start; null if that is not known.</summary>
@@ -64,11 +64,11 @@ public sealed record NodeStatus
     public long? StoreBytes { get; init; }
 
     /// <summary>When the last scrub began that found all checksums of its stores correct. Null before the first one, and if the node did
-    /// not answer or runs 0.6 or earlier.</summary>
+    /// not answer.</summary>
     public DateTimeOffset? VerifiedAt { get; init; }
 
     /// <summary>The background jobs that have run for a second or more, or wait for a retry. Null if there are none, and if the node did
-    /// not answer or runs 0.7 or earlier.</summary>
+    /// not answer.</summary>
     public IReadOnlyList<BackgroundJobStatus>? BackgroundJobs { get; init; }
 
     /// <summary>How much more its disk can take; null if that is not known.</summary>
@@ -77,14 +77,8 @@ public sealed record NodeStatus
     /// <summary>The version of this library that it runs; null if that is not known.</summary>
     public string? Version { get; init; }
 
-    /// <summary>The same for people: with a short hash, and 0.4 by its name, since it calls itself 0.3.0-dev.</summary>
-    internal string? VersionName =>
-        Version?.Split('+') switch
-        {
-            ["0.3.0-dev", "776bd7d27ca2c1be6533020d8b70568f5fa979b8"] => "0.4",
-            [var version, { Length: > 7 } commit] => $"{version}+{commit[..7]}",
-            _ => Version,
-        };
+    /// <summary>The same for people, with a short hash.</summary>
+    internal string? VersionName => Version?.Split('+') is [var version, { Length: > 7 } commit] ? $"{version}+{commit[..7]}" : Version;
 
     /// <summary>Whether it votes.</summary>
     [JsonIgnore]

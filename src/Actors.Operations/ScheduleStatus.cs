@@ -26,8 +26,7 @@ public sealed record ScheduleStatus
     /// <summary>All occurrences without a result, and the latest 20 with one. The latest comes first.</summary>
     public IReadOnlyList<OccurrenceStatus> Occurrences { get; init; } = [];
 
-    /// <summary>The jobs that still run although their attempts are over, on all silos that answer; null if the node that is asked runs
-    /// 0.4.</summary>
+    /// <summary>The jobs that still run although their attempts are over, on all silos that answer; null if that is not known.</summary>
     public IReadOnlyList<AbandonedJob>? Abandoned { get; init; }
 
     /// <summary>The oldest occurrence that runs, or else the oldest that waits; null if all have a result.</summary>

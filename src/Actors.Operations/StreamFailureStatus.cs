@@ -22,7 +22,7 @@ public sealed record StreamFailureStatus
     /// 0.4.</summary>
     public string? Exception { get; init; }
 
-    /// <summary>The beginning of the events, for people: each one's class, and its members as JSON. Null from a node of 0.4.</summary>
+    /// <summary>The beginning of the events, for people: each one's class, and its members as JSON.</summary>
     public string? Event { get; init; }
 
     /// <summary>When the failure was recorded.</summary>

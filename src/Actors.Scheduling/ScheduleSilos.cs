@@ -17,11 +17,8 @@ internal sealed class ScheduleSilos(SiloView silos, string serviceId, string nam
     private readonly Feature _own = own.ToFeature(name);
 
     /// <summary>Whether the silos with the schedule report what is due, guests included, by the <see cref="NodeTime"/>. They do once a
-    /// node lacks it. A node of 0.5 knows only the reports of all nodes.</summary>
-    public bool CountsHolders =>
-        silos.Silos.Where(static silo => silo.CanHost(OfNodes)).ToList() is var nodes
-        && nodes.TrueForAll(static node => node.Declaration is not null)
-        && nodes.Exists(node => FeatureOf(node) is null);
+    /// node lacks it.</summary>
+    public bool CountsHolders => silos.Silos.Any(silo => silo.CanHost(OfNodes) && silo.Declaration is not null && FeatureOf(silo) is null);
 
     /// <summary>The names of the silos whose reports count then; none if this silo is not among them. Of guests with one name, the first
     /// counts.</summary>

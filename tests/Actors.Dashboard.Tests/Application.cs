@@ -1,6 +1,5 @@
 using System.Security.Claims;
 using System.Text.RegularExpressions;
-using Actors.Server.Clustering;
 using Actors.Server.Data;
 using Actors.Server.Diagnostics;
 using Actors.Server.Features;
@@ -57,7 +56,7 @@ public sealed class Application : IAsyncLifetime
         builder.Services.AddSingleton<IClusterFigures>(Cluster);
         builder.Services.AddSingleton<ISiloFigures>(Cluster);
         builder.Services.AddSingleton<IClusterInspector>(Cluster);
-        builder.Services.AddSingleton<IClusterOperator>(Cluster);
+        builder.Services.AddSingleton(Cluster.NewOperator());
         builder.Services.AddSingleton<IRegisters>(Registers);
         builder.Services.AddSingleton<IClusterSchedules>(Schedules);
         builder.Services.AddSingleton<IClusterFailures>(Failures);

@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
+using System.Diagnostics.CodeAnalysis;
 using System.Net;
+using System.Reflection;
 using Actors.Operations;
 using Actors.Protocol.Register;
 using Actors.Server.Clustering;
@@ -8,7 +10,7 @@ using Actors.Server.Diagnostics;
 namespace Actors.Dashboard.Tests;
 
 /// <summary>What nodes would report, made up by a test.</summary>
-internal sealed class MadeUpCluster : IClusterFigures, ISiloFigures, IClusterInspector, IClusterOperator
+internal sealed class MadeUpCluster : IClusterFigures, ISiloFigures, IClusterInspector
 {
     private int _looks,
         _siloLooks,
@@ -45,7 +47,7 @@ internal sealed class MadeUpCluster : IClusterFigures, ISiloFigures, IClusterIns
         ]);
     }
 
-    /// <summary>The nodes are servers. One guest does all the work, and another one runs an earlier release.</summary>
+    /// <summary>The nodes are servers. One guest does all the work, and another one has no registers.</summary>
     Task<IReadOnlyList<SiloReport>> ISiloFigures.AskAsync(CancellationToken cancellationToken)
     {
         var look = Interlocked.Increment(ref _siloLooks);
@@ -81,7 +83,7 @@ internal sealed class MadeUpCluster : IClusterFigures, ISiloFigures, IClusterIns
 
     public Task<IReadOnlyList<NodeView>> GetNodesAsync(CancellationToken cancellationToken = default) => throw new NotSupportedException();
 
-    public Task<ClusterStatus> GetStatusAsync(CancellationToken cancellationToken = default) =>
+    public Task<ClusterStatus> GetStatusAsync() =>
         Nodes.All(node => node.Problem is not null)
             ? throw new ClusteringException("No node answers guest 'g1'.")
             : Task.FromResult(
@@ -135,20 +137,13 @@ internal sealed class MadeUpCluster : IClusterFigures, ISiloFigures, IClusterIns
                 }
             );
 
-    public Task<string?> ReplaceAsync(string node, bool othersMayBeDown, CancellationToken cancellationToken) =>
-        throw new NotSupportedException();
-
-    public Task<string?> ReplaceAtAsync(string node, string address, bool othersMayBeDown, CancellationToken cancellationToken) =>
-        throw new NotSupportedException();
-
-    public Task<string?> AddAsync(string node, string address, bool othersMayBeDown, CancellationToken cancellationToken) =>
-        throw new NotSupportedException();
-
-    public Task<string?> RemoveAsync(string node, bool othersMayBeDown, CancellationToken cancellationToken) =>
-        throw new NotSupportedException();
-
-    public Task<string?> SetAcceptorsAsync(int acceptors, bool othersMayBeDown, CancellationToken cancellationToken) =>
-        throw new NotSupportedException();
+    /// <summary>An operator that only tells the status.</summary>
+    public IClusterOperator NewOperator()
+    {
+        var proxy = DispatchProxy.Create<IClusterOperator, StatusOnly>();
+        ((StatusOnly)proxy).Cluster = this;
+        return proxy;
+    }
 
     /// <summary>300 decisions between two looks, which are a second apart.</summary>
     private static NodeFigures Figures(int look) =>
@@ -171,4 +166,13 @@ internal sealed class MadeUpCluster : IClusterFigures, ISiloFigures, IClusterIns
             StoreBytes: 5 << 20,
             Acceptors: 3
         );
+
+    [SuppressMessage("Performance", "CA1852", Justification = "The proxy derives from it.")]
+    internal class StatusOnly : DispatchProxy
+    {
+        public MadeUpCluster Cluster { get; set; } = null!;
+
+        protected override object Invoke(MethodInfo? targetMethod, object?[]? args) =>
+            targetMethod?.Name is nameof(IClusterOperator.GetStatusAsync) ? Cluster.GetStatusAsync() : throw new NotSupportedException();
+    }
 }

@@ -93,18 +93,6 @@ public sealed class EventErasureTests
     }
 
     [Fact(Timeout = Hang.AfterMs)]
-    public async Task The_last_slots_stay_and_are_named_while_a_silo_of_0_8_may_read_them()
-    {
-        await using var one = new QueueAgent(new SiloRegisters { Registers = _registers, Format = 15 }, _options, recordsBy: _time);
-        await SendAsync(one, A, 0, 1);
-        await one.ReadAsync(1);
-
-        Assert.Contains("until format 16 begins", (await EraseAsync(one))!.Reason, StringComparison.Ordinal);
-
-        Assert.Equal(0, await FloorAsync());
-    }
-
-    [Fact(Timeout = Hang.AfterMs)]
     public async Task The_retention_of_an_idle_queue_ends()
     {
         _options.Retention = TimeSpan.FromHours(1);

@@ -53,8 +53,8 @@ public sealed class QueueOwnerTests
     }
 
     /// <param name="silos">A word for each. P: it has the provider, S: for another service, I: with implicit subscriptions only, E: it
-    /// runs 0.5, D: it has a directory and a class in it, U: a directory that no class uses, C: a subscriber class, M: one with a
-    /// mapper.</param>
+    /// has not told its declaration, D: it has a directory and a class in it, U: a directory that no class uses, C: a subscriber class,
+    /// M: one with a mapper.</param>
     /// <param name="owners">The places of those that get queues.</param>
     [Theory]
     [InlineData("P P P", "0 1 2")]
@@ -68,11 +68,6 @@ public sealed class QueueOwnerTests
     [InlineData("PE E P", "0 2")]
     public void Queues_go_to_the_silos_that_can_deliver_them(string silos, string owners) =>
         Assert.Equal(owners, string.Join(' ', OwnersOf(silos).Distinct().Order()));
-
-    /// <summary>A silo of 0.5 counts all silos with the provider, whatever their services are.</summary>
-    [Fact]
-    public void Beside_silos_of_the_last_release_each_queue_has_one_owner() =>
-        Assert.Equal(OwnersOf("PE PE PE -").Select(owner => owner == 0 ? 0 : (int?)1), OwnersOf("PE P PS -"));
 
     private static IEnumerable<int?> OwnersOf(string silos)
     {

@@ -101,15 +101,11 @@ public sealed class ClusterNodesTests : IAsyncLifetime
         Assert.StartsWith("Storage calls fail", _tool.Output, StringComparison.Ordinal);
     }
 
-    /// <summary>Only the upgraded node knows of the problem. 0.7 and 0.8 have one format.</summary>
+    /// <summary>Only the upgraded node knows of the problem.</summary>
     [Theory]
-    [InlineData("0.7.0", "0.8.0", true, "node-unreachable")]
-    [InlineData("0.8.0", "0.9.0-dev+abc", true, "node-unreachable")]
-    [InlineData("0.9.1", "0.10.0", true, "node-unreachable")]
-    [InlineData("0.7.0", "0.9.0", false, "problems-unknown")]
-    [InlineData("0.8.0", "0.9.0", false, null)]
-    [InlineData("0.9.0", "0.9.1", true, null)]
-    public async Task During_an_upgrade_a_check_asks_the_latest_release(string asked, string other, bool otherAnswers, string? problem)
+    [InlineData("0.9.1", "0.10.0-dev+abc", "node-unreachable")]
+    [InlineData("0.9.0", "0.9.1", null)]
+    public async Task During_an_upgrade_a_check_asks_the_latest_release(string asked, string other, string? problem)
     {
         var status = StatusOf(_n1, _n2);
         status = status with { Nodes = [status.Nodes[0] with { Version = asked }, status.Nodes[1] with { Version = other }] };
@@ -122,25 +118,13 @@ public sealed class ClusterNodesTests : IAsyncLifetime
             Detail = "",
             Remedy = "",
         };
-        Answer(_n1, asked, status);
-        Answer(_n2, other, status with { Problems = [unreachable] });
-        if (!otherAnswers)
-            _n2.Answers["GET cluster"] = FakeNode.Problem(StatusCodes.Status503ServiceUnavailable, "not-ready", "It stops.");
+        _n1.Status = status with { Version = asked };
+        _n2.Status = status with { Version = other, Problems = [unreachable] };
 
         var (exitCode, json) = await _tool.RunJsonAsync("status", "--check", "--node", _n1.Address);
 
         var names = json.GetProperty("problems").EnumerateArray().Select(found => found.GetProperty("name").GetString());
         Assert.Equal((problem is null ? 0 : 1, problem), (exitCode, names.SingleOrDefault()));
-
-        static void Answer(FakeNode node, string version, ClusterStatus status)
-        {
-            var json = JsonSerializer.SerializeToNode(status with { Version = version }, JsonSerializerOptions.Web)!.AsObject();
-            if (version[2] is '7' or '8')
-                json.Remove("version");
-            if (version[2] is '7')
-                json.Remove("guestHosts");
-            node.Answers["GET cluster"] = context => context.Response.WriteAsJsonAsync(json);
-        }
     }
 
     /// <summary>A port with TLS ends a connection without it.</summary>

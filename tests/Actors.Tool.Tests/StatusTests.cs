@@ -1,5 +1,4 @@
 using Actors.Operations;
-using Microsoft.AspNetCore.Http;
 
 namespace Actors.Tool.Tests;
 
@@ -62,14 +61,6 @@ public sealed class StatusTests : IAsyncLifetime
         Assert.Equal(0, await _tool.RunAsync("status"));
         Assert.Equal(inherits, _tool.Output.Contains("not settled yet", StringComparison.Ordinal));
         Assert.Equal(2, _tool.Output.Split("Its cause.").Length);
-    }
-
-    [Fact]
-    public async Task Nothing_is_claimed_for_a_node_of_an_earlier_release()
-    {
-        _node.Answers["GET cluster"] = context => context.Response.WriteAsync("""{"decides":true,"format":3,"nodes":[{"name":"n1"}]}""");
-        Assert.Equal(0, await _tool.RunAsync("status"));
-        Assert.DoesNotMatch("tolerance|lose|zone|%", _tool.Output);
     }
 
     [Theory, InlineData(0, null), InlineData(2, "guests: 2 (g1, g2 on web)")]

@@ -16,14 +16,11 @@ public sealed class SyncTests : FakeNodeTests
         Assert.Empty(answers);
     }
 
-    [Theory, InlineData(14, true, 0), InlineData(14, false, 1), InlineData(15, true, 1)]
-    public async Task A_script_may_skip_only_a_cluster_that_is_known_to_lack_repair(int format, bool decides, int exitCode)
+    [Fact]
+    public async Task The_option_if_supported_skips_nothing()
     {
-        Node.Status = ClusterNodesTests.StatusOf(Node) with { Format = format, Decides = decides };
         Node.Answers[Route] = context => context.Response.WriteAsync("""{"refusal":"No."}""");
-        Assert.Equal(exitCode, await Tool.RunAsync("sync", "--if-supported"));
-        Assert.Equal(exitCode == 0, Tool.Output.StartsWith("skipped", StringComparison.Ordinal));
-        Assert.Equal(1, await Tool.RunAsync("sync"));
+        Assert.Equal(1, await Tool.RunAsync("sync", "--if-supported"));
     }
 
     [Fact]

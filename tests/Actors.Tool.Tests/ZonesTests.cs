@@ -38,11 +38,4 @@ public sealed class ZonesTests : FakeNodeTests
         Assert.Equal(2, await Tool.RunAsync("zones", typed));
         Assert.Contains(error, Tool.Error, StringComparison.Ordinal);
     }
-
-    [Fact]
-    public async Task A_node_of_an_earlier_release_is_named_as_the_cause()
-    {
-        Assert.Equal(1, await Tool.RunAsync("zones"));
-        Assert.Contains("runs an earlier release", Tool.Error, StringComparison.Ordinal);
-    }
 }

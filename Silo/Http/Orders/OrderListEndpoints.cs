@@ -56,15 +56,6 @@ internal static class OrderListEndpoints
         {
             throw Malformed("after is the id of an order, or what next has.");
         }
-        catch (NotSupportedException exception)
-        {
-            throw new ProblemException(
-                StatusCodes.Status503ServiceUnavailable,
-                DemoProblems.VersionPending,
-                "An earlier version still runs",
-                exception.Message
-            );
-        }
     }
 
     private static OrderState? StateOf(string? state) =>

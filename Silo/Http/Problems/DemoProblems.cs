@@ -30,6 +30,5 @@ internal static class DemoProblems
         UnsupportedMediaType = "unsupported-media-type",
         TooManyRequests = "too-many-requests",
         InternalError = "internal-error",
-        VersionPending = "version-pending",
         DiskAlmostFull = "disk-almost-full";
 }

@@ -33,8 +33,7 @@ public interface IRegisters
     /// <param name="cancellationToken">Ends the call.</param>
     /// <exception cref="ArgumentException">The limit is out of its range, or the prefix is one of the system.</exception>
     /// <exception cref="RegisterException">No quorum answers.</exception>
-    /// <exception cref="NotSupportedException">A node of an earlier release runs, or these registers do not implement the method. A wrapper
-    /// passes the call on.</exception>
+    /// <exception cref="NotSupportedException">These registers do not implement the method. A wrapper passes the call on.</exception>
     Task<RegisterListPage> ListPageAsync(
         string prefix,
         string? after = null,

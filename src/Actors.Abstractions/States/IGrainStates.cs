@@ -11,8 +11,7 @@ namespace Actors;
 /// <remarks>
 /// A list is no snapshot. A state that exists throughout it is listed once, in a version that was the latest at some moment of the list;
 /// one that is absent throughout is not listed. States come in the order of their storage, their name, and the percent-encoded id of their
-/// grain. All calls throw a <see cref="RegisterException"/> if no quorum answers, and lists a <see cref="NotSupportedException"/> while
-/// a node of an earlier release runs.
+/// grain. All calls throw a <see cref="RegisterException"/> if no quorum answers.
 /// </remarks>
 public interface IGrainStates
 {

@@ -37,7 +37,7 @@ internal sealed record StateChange(
     [Id(8)]
     public bool IsCopy { get; init; }
 
-    /// <summary>Whether its sender deactivates the grain, together with others. A silo of 0.7 ignores this.</summary>
+    /// <summary>Whether its sender deactivates the grain, together with others.</summary>
     [Id(9)]
     public bool IsBatched { get; init; }
 
@@ -72,7 +72,7 @@ internal sealed record StateChangeResult(
     [Id(5)]
     public bool NeverExisted { get; init; }
 
-    /// <summary>For such a dry run: whether the cluster still has the state's tombstone. Silos before 0.7 do not tell.</summary>
+    /// <summary>For such a dry run: whether the cluster still has the state's tombstone.</summary>
     [Id(6)]
     public bool WasCleared { get; init; }
 

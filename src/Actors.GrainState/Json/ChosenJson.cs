@@ -40,16 +40,16 @@ internal sealed class ChosenJson(JsonSerializerSettings settings, StateJson own,
         }
         catch (Exception exception) when (!MemoryShortage.Is(exception))
         {
-            return TryOwn(input, own).Json;
+            return Try(input, own.Serialize(input)).Json;
         }
         try
         {
-            if (best.Faults is not (0, 0) && TryOwn(input, lenient) is var other && other.Faults.CompareTo(best.Faults) < 0)
+            if (best.Changes.Count > 0 && Try(input, lenient.Serialize(input)) is var other && other.Changes.Count < best.Changes.Count)
                 best = other;
         }
         catch (JsonException) when (setup.SystemTextJsonTypes.Count == 0 || !best.Changes.Exists(change => change.IsDropped))
         {
-            // The chosen form is the only one, as in release 0.6. An application that lists types has asked for their refusal.
+            // The chosen form is the only one. An application that lists types has asked for their refusal.
         }
         own.Warn<T>(best.Changes);
         return best.Json;
@@ -57,10 +57,7 @@ internal sealed class ChosenJson(JsonSerializerSettings settings, StateJson own,
 
     /// <inheritdoc/>
     /// <remarks>The form does not tell which of the two writers has stored a state.</remarks>
-    public T? Deserialize<T>(BinaryData input, Action<ReadReport> judge, bool isSameForm = false) =>
-        Read<T>(input, judge, FormattedDates.All);
-
-    private T? Read<T>(BinaryData input, Action<ReadReport> judge, FormattedDates formatted)
+    public T? Deserialize<T>(BinaryData input, Action<ReadReport> judge, bool isSameForm = false)
     {
         // The application's ids may look like the storage's, and stand for objects outside the state.
         var hasOwnIds = settings.ReferenceResolverProvider is not null;
@@ -69,40 +66,16 @@ internal sealed class ChosenJson(JsonSerializerSettings settings, StateJson own,
         var read = own.ReadByJsonNet<T>(input);
         var hasIds = settings.PreserveReferencesHandling.HasFlag(PreserveReferencesHandling.Objects);
         // Json.NET would have given each array an id.
-        if (settings.PreserveReferencesHandling is PreserveReferencesHandling.All && StoredObjects.FromFirstId(input).IsEmpty)
-            formatted &= FormattedDates.Keys;
+        var isOfOther = settings.PreserveReferencesHandling is PreserveReferencesHandling.All && StoredObjects.FromFirstId(input).IsEmpty;
+        var formatted = isOfOther ? FormattedDates.Keys : FormattedDates.All;
         var (again, changes, report, isWhole) = own.ReadAgain(input, read, hasIds, formatted);
         judge(report);
         return isWhole && changes.Exists(change => change.IsDropped || !hasOwnIds) ? again : read;
     }
 
-    private Trial TryOwn<T>(T? state, IInspectedSerializer writer)
-    {
-        var json = writer.Serialize(state);
-        // With these settings, release 0.6 has only Json.NET.
-        if (setup.MayRollBack())
-            try
-            {
-                own.ReadByJsonNet<T>(json);
-            }
-            catch (JsonException)
-            {
-                throw StateJson.TooEarly("The state");
-            }
-        return Try(state, json);
-    }
-
-    private Trial Try<T>(T? state, BinaryData json)
-    {
-        var formatted = FormattedDates.None;
-        var changes = own.Compare(state, Deserialize<T>(json, report => formatted = report.Formatted));
-        // Release 0.7 may run beside this one. It would read the key 03/04/2026 as 4 March, and an untyped time as a text.
-        var earlier = formatted is FormattedDates.None ? changes : own.Compare(state, Read<T>(json, static _ => { }, FormattedDates.None));
-        return new(json, changes, (changes.Count, earlier.Count));
-    }
+    private Trial Try<T>(T? state, BinaryData json) => new(json, own.Compare(state, Deserialize<T>(json, static _ => { })));
 
     /// <param name="Json">A form of the state.</param>
     /// <param name="Changes">The members that read back changed.</param>
-    /// <param name="Faults">How many these are, and how many in release 0.7.</param>
-    private sealed record Trial(BinaryData Json, List<MemberChange> Changes, (int Present, int Earlier) Faults);
+    private sealed record Trial(BinaryData Json, List<MemberChange> Changes);
 }

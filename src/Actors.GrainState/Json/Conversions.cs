@@ -20,7 +20,7 @@ internal enum DateOrder
 [Flags]
 internal enum FormattedDates
 {
-    /// <summary>Nowhere, as release 0.7 reads.</summary>
+    /// <summary>Nowhere.</summary>
     None = 0,
 
     Keys = 1,

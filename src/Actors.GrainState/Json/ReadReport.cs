@@ -41,9 +41,6 @@ internal sealed class ReadReport
     /// <summary>How the dates were read that may begin with the day or with the month.</summary>
     public DateOrder Dates { get; set; }
 
-    /// <summary>Where the reader has made times with the format of the settings.</summary>
-    public FormattedDates Formatted { get; set; }
-
     /// <summary>Whether another serializer has read the state. Its converters are unknown, and may change values on purpose.</summary>
     public bool IsSecondOpinion { get; set; }
 

@@ -77,9 +77,9 @@ internal sealed partial class StateJson
     /// <summary>Reports what another serializer changes.</summary>
     public void Warn<T>(List<MemberChange> changes) => _warnings.Say(changes.Select(each => each.ToLoss(typeof(T))));
 
-    /// <summary>The JSON of a state, even if it reads back changed; null if it cannot be written, or needs a form that 0.6 lacks.</summary>
+    /// <summary>The JSON of a state, even if it reads back changed; null if it cannot be written, or Json.NET could not read it.</summary>
     public BinaryData? WriteAnyway<T>(T? state) =>
-        Choose(state, new(_shapes.IsListed)) is { Json: [_, ..] json, Writer.FirstNewForm: null } ? new(json) : null;
+        Choose(state, new(_shapes.IsListed)) is { Json: [_, ..] json, Writer.HasOwnForm: false } ? new(json) : null;
 
     /// <summary>The JSON that Json.NET alone writes with the application's settings.</summary>
     public BinaryData WriteByJsonNet<T>(T? state)

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Actors.Protocol.Node.Identity;
 using Microsoft.Extensions.Logging.Abstractions;
 using Newtonsoft.Json;
 using JsonSerializer = Newtonsoft.Json.JsonSerializer;
@@ -34,13 +33,6 @@ internal sealed partial class StateJson : IInspectedSerializer
         (_names, _warnings, _setup) = (names, warnings, setup);
     }
 
-    /// <summary>Refuses what would stand in the way of a rollback.</summary>
-    public static JsonSerializationException TooEarly(string subject) =>
-        new(
-            $"{subject} needs format {FormatRange.V15}, because release 0.6 could not read it. Finish the upgrade: 'actors status' "
-                + "shows what the format waits for."
-        );
-
     /// <inheritdoc/>
     /// <exception cref="JsonSerializationException">The state would not read back equal.</exception>
     /// <exception cref="InvalidDataException">A class of the application loses a field or a comparer. No other JSON would keep it, so
@@ -56,8 +48,6 @@ internal sealed partial class StateJson : IInspectedSerializer
             throw Advise(input) ?? draft.Refusal;
         if (draft.Avoidable is { } loss)
             throw new InvalidDataException(loss);
-        if (draft.Writer.FirstNewForm is { } member && _setup.MayRollBack())
-            throw TooEarly(member);
         if (draft.Losses.Any())
             _warnings.Say(draft.Losses);
         return carried?.AddTo(new(draft.Json), draft.Writer.IdOf) ?? new(draft.Json);

@@ -74,7 +74,6 @@ internal sealed partial class StateReader
             var name = body.Current.Key();
             Path.EnterKey(name);
             var key = shape.Key.Parse(name, formats: Formatted.HasFlag(FormattedDates.Keys) ? _shapes.Formats : null);
-            Report.Formatted |= key is DateTime or DateTimeOffset ? FormattedDates.Keys : FormattedDates.None;
             if (!shape.Key.IsExact)
                 CheckConversion(name, key);
             items.Add(shape.Pair(key, Read(body.Current.Value, inside)));

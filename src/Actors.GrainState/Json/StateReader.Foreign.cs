@@ -10,9 +10,11 @@ internal sealed partial class StateReader
 
     public FormattedDates Formatted { get; init; }
 
+    private bool _hasReadTextAsTime;
+
     /// <summary>Whether texts were read as times, and then a state without ids showed that Json.NET has not written it. Release 0.7 stored
     /// such texts bare, so the state must be read again.</summary>
-    public bool HasMistakenTexts => Report.Formatted.HasFlag(FormattedDates.Untyped) && _showsStateWriter && !_objects.HasIds;
+    public bool HasMistakenTexts => _hasReadTextAsTime && _showsStateWriter && !_objects.HasIds;
 
     /// <summary>Whether only <see cref="StateWriter"/> makes an object without an id of such a value.</summary>
     private bool IsUnlikeJsonNet(Shape shape) =>
@@ -51,7 +53,7 @@ internal sealed partial class StateReader
     private bool TakesForTime(string text)
     {
         var isTime = Formatted.HasFlag(FormattedDates.Untyped) && _objects.IsEarlier && Conversions.HasDateFormat(text, _shapes.Formats);
-        Report.Formatted |= isTime ? FormattedDates.Untyped : FormattedDates.None;
+        _hasReadTextAsTime |= isTime;
         return isTime;
     }
 

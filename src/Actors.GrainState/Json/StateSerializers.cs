@@ -22,7 +22,7 @@ internal sealed class StateSerializers(StateSetup setup, JsonSerializerSettings 
 
     /// <summary>Compares the states of a storage that has another serializer.</summary>
     public static StateJson Comparer =>
-        field ??= new StateSerializers(new("", new Dictionary<string, Type>(), [], 0, static () => false), new(), NullLogger.Instance)
+        field ??= new StateSerializers(new("", new Dictionary<string, Type>(), [], 0), new(), NullLogger.Instance)
             .Create(new() { SerializationBinder = new DefaultSerializationBinder() }, isReload: false)
             .Own;
 
@@ -75,11 +75,9 @@ internal sealed class StateSerializers(StateSetup setup, JsonSerializerSettings 
 /// <param name="FormerNames">The former names of classes.</param>
 /// <param name="SystemTextJsonTypes">The types that System.Text.Json writes.</param>
 /// <param name="BytesMax">The greatest size of a state.</param>
-/// <param name="MayRollBack">Whether a silo of release 0.6 may yet have to read what is written now.</param>
 internal sealed record StateSetup(
     string Storage,
     IDictionary<string, Type> FormerNames,
     ICollection<Type> SystemTextJsonTypes,
-    int BytesMax,
-    Func<bool> MayRollBack
+    int BytesMax
 );

@@ -58,8 +58,7 @@ internal sealed partial class StateWriter
             Begin(null, shape.Type);
             json.WritePropertyName(Metadata.Values);
         }
-        if (_isInFSharp && shape is IDictionaryShape)
-            FirstNewForm ??= $"{Path}";
+        HasOwnForm |= _isInFSharp && shape is IDictionaryShape;
         // An item may have changed since it was added to a set.
         _isUncertain |= shape.IsUnordered && shape.Item.In(shapes) is not ScalarShape;
         var item = shape is IDictionaryShape ? shape.Item : place.Inside(shape.Item);

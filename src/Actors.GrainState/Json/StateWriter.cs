@@ -4,8 +4,8 @@ namespace Actors.GrainState.Json;
 
 /// <summary>
 /// Writes one state. The JSON is that of Json.NET with Orleans' settings, and has what that leaves out: defaults, marked private members,
-/// and the types of scalars in places of <c>object</c>. Each addition has a form that Json.NET, and so a silo of release 0.4, reads no
-/// worse than its own.
+/// and the types of scalars in places of <c>object</c>. Each addition has a form that Json.NET reads no worse
+/// than its own.
 /// </summary>
 /// <param name="shapes">How each type is stored.</param>
 /// <param name="names">The names of classes.</param>
@@ -16,7 +16,7 @@ internal sealed partial class StateWriter(Shapes shapes, StateTypeNames names, S
     private readonly WrittenObjects _objects = new();
     private bool _isUncertain;
 
-    /// <summary>Whether the writer is inside a union or collection of F#, which release 0.6 leaves to Json.NET.</summary>
+    /// <summary>Whether the writer is inside a union or collection of F#.</summary>
     private bool _isInFSharp;
 
     public StatePath Path { get; } = new();
@@ -27,8 +27,8 @@ internal sealed partial class StateWriter(Shapes shapes, StateTypeNames names, S
     /// <summary>The types that System.Text.Json has written, each with its first path.</summary>
     public Dictionary<Type, string> Handed => field ??= [];
 
-    /// <summary>The path of the first value that release 0.6 cannot read; null if there is none.</summary>
-    public string? FirstNewForm { get; private set; }
+    /// <summary>Whether a value has a form that Json.NET alone cannot read.</summary>
+    public bool HasOwnForm { get; private set; }
 
     private JsonSerializer Serializer => field ??= shapes.NewSerializer(_objects, form.IsIso);
 
@@ -86,8 +86,7 @@ internal sealed partial class StateWriter(Shapes shapes, StateTypeNames names, S
     {
         var converter = place.Converter ?? (declared as ForeignShape)?.Converter;
         _isUncertain |= !ForeignShape.IsExact(converter, value);
-        if (converter is ProtobufBytes)
-            FirstNewForm ??= $"{Path}";
+        HasOwnForm |= converter is ProtobufBytes;
         // Json.NET asks no converter of a declared class for a derived one, such as that of IPAddress.Loopback.
         var isAsked = converter is { CanWrite: true } && (place.Converter is not null || ForeignShape.IsExact(converter));
         json.Serialize(Serializer, value, place.Type, isAsked ? converter : null);
@@ -98,7 +97,7 @@ internal sealed partial class StateWriter(Shapes shapes, StateTypeNames names, S
     private void WriteHanded(object value, Type type, string name)
     {
         _isUncertain = true;
-        FirstNewForm ??= Handed[type];
+        HasOwnForm = true;
         json.WriteStartObject();
         WriteProperty(Metadata.Type, name);
         json.WritePropertyName(Metadata.Value);

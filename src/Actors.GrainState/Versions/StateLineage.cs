@@ -7,7 +7,7 @@ namespace Actors.GrainState.Versions;
 /// Distinguishes a changed state from one that was cleared and created anew, after the tombstone is trimmed. A version takes over the last
 /// four bytes of its predecessor's id, and the first one after a clear draws them. They are no part of the ETag.
 /// </summary>
-/// <remarks>Before <see cref="Protocol.Node.Identity.FormatRange.V14"/>, some writers draw them for each version.</remarks>
+/// <remarks>Releases before 0.6 have drawn them for each version.</remarks>
 internal static class StateLineage
 {
     /// <summary>The lineage of each state that has come from another storage: "move" in ASCII. A state moves in only once, so one value

@@ -14,11 +14,8 @@ internal static class BackupOperations
         _ => "begin a backup"
     );
 
-    public static readonly Operation<Cut, BegunCut> BeginCut = Step<Cut, BegunCut>(
-        "POST cluster/backups/cuts",
-        new(),
-        _ => "begin the next backup of a chain",
-        ifUnknown: "Continuous backups need 0.6 or later on all nodes. Single backups work meanwhile."
+    public static readonly Operation<Cut, BegunCut> BeginCut = Step<Cut, BegunCut>("POST cluster/backups/cuts", new(), _ =>
+        "begin the next backup of a chain"
     );
 
     public static readonly Operation<Begun, ChainPosition?> FindPosition = Step<Begun, ChainPosition?>(
@@ -40,10 +37,7 @@ internal static class BackupOperations
     );
 
     /// <summary>Why a restore cannot begin yet; empty if the nodes are ready to take or refuse a backup.</summary>
-    public static readonly Operation<Nothing, string[]> FindRestoreWaits = new("GET cluster/restores/waits")
-    {
-        IfUnknown = "The node runs 0.8 or earlier, which cannot take part in a move. Install this release on all new nodes.",
-    };
+    public static readonly Operation<Nothing, string[]> FindRestoreWaits = new("GET cluster/restores/waits");
 
     public static readonly Operation<Restore, BegunRestore> BeginRestore = Step<Restore, BegunRestore>(
         "POST cluster/restores",
@@ -76,7 +70,6 @@ internal static class BackupOperations
         Outcome = wasDrill => wasDrill ? null : "unchanged",
         IsRetrySafe = true,
         Failures = FailureStyle.Nodes,
-        IfUnknown = "The node runs an earlier release, which has no restore drills.",
     };
 
     public static readonly Change<Interval> Expect = new("POST cluster/backups/expect")
@@ -85,15 +78,13 @@ internal static class BackupOperations
         IsRetrySafe = true,
         Failures = FailureStyle.Nodes,
         Title = "The interval of backups does not change",
-        IfUnknown = "The node runs an earlier release, which does not watch backups.",
     };
 
     private static Operation<TRequest, TResult> Step<TRequest, TResult>(
         string route,
         ApiDescription api,
         Func<TRequest, string>? subject = null,
-        Func<TRequest, Refusal>? ifNull = null,
-        string? ifUnknown = null
+        Func<TRequest, Refusal>? ifNull = null
     )
         where TRequest : notnull =>
         new(route)
@@ -103,7 +94,6 @@ internal static class BackupOperations
             Failures = FailureStyle.Backups,
             Title = "There is no backup",
             IfNull = ifNull,
-            IfUnknown = ifUnknown,
             Api = api,
         };
 

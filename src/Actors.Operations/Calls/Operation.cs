@@ -44,9 +44,6 @@ internal abstract class Operation(string route, Type request, Type result)
     /// <summary>The title of the HTTP problem if the cluster refuses.</summary>
     public string Title { get; init; } = "Nothing was changed";
 
-    /// <summary>What to tell the operator if a node of an earlier release lacks the route; null for the node's own message.</summary>
-    public string? IfUnknown { get; init; }
-
     /// <summary>Offers the operation in <c>MapWriteOnceApi</c> too; null for the operator port alone.</summary>
     public ApiDescription? Api { get; init; }
 

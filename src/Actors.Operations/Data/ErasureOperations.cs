@@ -4,11 +4,7 @@ namespace Actors.Operations;
 internal static class ErasureOperations
 {
     /// <summary>The features of running silos that keep data of grains, and that no operation erases, as sentences.</summary>
-    public static readonly Operation<Nothing, string[]> ListOthers = new("GET grains/other-data")
-    {
-        Failures = FailureStyle.Data,
-        IfUnknown = "The node runs 0.8 or earlier, and cannot erase a grain. Upgrade the nodes, or use 'actors state clear'.",
-    };
+    public static readonly Operation<Nothing, string[]> ListOthers = new("GET grains/other-data") { Failures = FailureStyle.Data };
 
     public static readonly Operation<Page, StreamListPage> ListSubscriptions = new("GET grains/subscriptions")
     {

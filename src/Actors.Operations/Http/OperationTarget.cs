@@ -12,11 +12,6 @@ internal sealed record OperationCall(Operation Operation, object Request, Cancel
 /// <summary>Carries out operations, in this process or at a node. Backups and reverts run on any target.</summary>
 internal abstract class OperationTarget : IBackupNode, ILiveData
 {
-    /// <summary>Half of the 64 streams of a connection.</summary>
-    private const int ChangesAtOnce = 32;
-
-    private bool _lacksImport;
-
     public abstract Task<object?> InvokeAsync(OperationCall call);
 
     public async Task<TResult> CallAsync<TRequest, TResult>(
@@ -80,18 +75,7 @@ internal abstract class OperationTarget : IBackupNode, ILiveData
     public async Task<RegisterListPage> ListRegistersAsync(string prefix, string? after, int limit, CancellationToken token) =>
         (await CallAsync(DataOperations.ListRegisters, new(prefix, after, limit), token)).ToPage();
 
-    /// <summary>A node of 0.8 knows none.</summary>
-    public async Task<GrainClass[]> ListClassesAsync(CancellationToken token)
-    {
-        try
-        {
-            return await CallAsync(DataOperations.ListClasses, new(), token);
-        }
-        catch (RefusedException refusal) when (refusal.IsNotFound)
-        {
-            return [];
-        }
-    }
+    public Task<GrainClass[]> ListClassesAsync(CancellationToken token) => CallAsync(DataOperations.ListClasses, new(), token);
 
     public Task<ReminderPage> ListRemindersAsync(string prefix, string? after, int limit, CancellationToken token) =>
         CallAsync(DataOperations.ListReminders, new(prefix, after, limit), token);
@@ -112,24 +96,10 @@ internal abstract class OperationTarget : IBackupNode, ILiveData
         return CallAsync(isDryRun ? DataOperations.CheckRevert : DataOperations.Revert, new(rows), token).WaitAsync(token);
     }
 
-    /// <summary>A node of 0.7 gets a request for each state. So does a state that comes alone: such a node would drop the connection if a
-    /// route that it lacks got a large body.</summary>
-    public async Task<StateChangeResult[]> ImportAsync(IReadOnlyList<StateChange> changes, CancellationToken token)
+    public Task<StateChangeResult[]> ImportAsync(IReadOnlyList<StateChange> changes, CancellationToken token)
     {
-        if (changes.Count > 1 && !_lacksImport)
-            try
-            {
-                var rows = new StateRows([.. changes.Select(StateRow.Of)], null, 0);
-                return await CallAsync(changes[0].IsDryRun ? DataOperations.CheckImport : DataOperations.Import, new(rows), token);
-            }
-            catch (RefusedException refusal) when (refusal.IsNotFound)
-            {
-                _lacksImport = true;
-            }
-        var results = new StateChangeResult[changes.Count];
-        var options = new ParallelOptions { MaxDegreeOfParallelism = ChangesAtOnce, CancellationToken = token };
-        await Parallel.ForAsync(0, changes.Count, options, async (at, ended) => results[at] = await ChangeStateAsync(changes[at], ended));
-        return results;
+        var rows = new StateRows([.. changes.Select(StateRow.Of)], null, 0);
+        return CallAsync(changes[0].IsDryRun ? DataOperations.CheckImport : DataOperations.Import, new(rows), token);
     }
 
     public Task<RenameStep> RenameAsync(TypeRename rename, string? after, bool isDryRun, CancellationToken token) =>

@@ -65,7 +65,7 @@ internal sealed partial class OperatorClient
         long? version = answer.Headers.ETag is { } tag ? long.Parse(tag.Tag.AsSpan().Trim('"'), CultureInfo.InvariantCulture) : null;
         if (answer.IsSuccessStatusCode)
             return new KeyValueResult(Done: true, version, Existed: answer.StatusCode != HttpStatusCode.Created);
-        return await RefusalOf(operation, answer, token) switch
+        return await RefusalOf(answer, token) switch
         {
             { Status: 412 } => new KeyValueResult(Done: false, version, Existed: version is not null),
             { Type: "key-not-found" } => new KeyValueResult(Done: true, Version: null, Existed: false),

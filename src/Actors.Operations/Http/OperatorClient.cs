@@ -43,12 +43,12 @@ internal sealed partial class OperatorClient(HttpClient http) : OperationTarget,
 
     /// <summary>Returns if the node answers operators.</summary>
     /// <exception cref="UnreachableException">The node does not answer.</exception>
-    /// <exception cref="RefusedException">The node does not answer this caller, or runs an earlier version.</exception>
+    /// <exception cref="RefusedException">The node does not answer this caller.</exception>
     public async Task GreetAsync(CancellationToken cancellationToken)
     {
         using var answer = await SendAsync(Greeting, http.RequestOf(Greeting, new Nothing()), cancellationToken);
         if ((await HttpProblem.OfAsync(answer.Content, cancellationToken)).Type is null)
-            throw new RefusedException((await RefusalOf(Greeting, answer, cancellationToken)).Reason);
+            throw new RefusedException((await RefusalOf(answer, cancellationToken)).Reason);
     }
 
     /// <summary>Asks how the cluster is.</summary>
@@ -116,7 +116,7 @@ internal sealed partial class OperatorClient(HttpClient http) : OperationTarget,
         // A backup is whole even if the cluster does not count it.
         if (operation == BackupOperations.End)
             return new Nothing();
-        var refusal = await RefusalOf(operation, answer, call.Ended);
+        var refusal = await RefusalOf(answer, call.Ended);
         if (refusal.Type == operation.AbsenceOf(call.Request)?.Type)
             return null;
         var failure = FailureOf(operation, refusal);
@@ -145,7 +145,7 @@ internal sealed partial class OperatorClient(HttpClient http) : OperationTarget,
     {
         using var answer = await SendAsync(operation, request, token, HttpCompletionOption.ResponseHeadersRead);
         if (!answer.IsSuccessStatusCode)
-            throw new RefusedException((await RefusalOf(operation, answer, token)).Reason);
+            throw new RefusedException((await RefusalOf(answer, token)).Reason);
         using var lines = new StreamReader(await answer.Content.ReadAsStreamAsync(token));
         while (await UnlessLostAsync(operation, lines.ReadLineAsync(token).AsTask(), token) is { } line)
             yield return line;
@@ -179,17 +179,15 @@ internal sealed partial class OperatorClient(HttpClient http) : OperationTarget,
         }
     }
 
-    private async Task<Refusal> RefusalOf(Operation operation, HttpResponseMessage answer, CancellationToken token)
+    private async Task<Refusal> RefusalOf(HttpResponseMessage answer, CancellationToken token)
     {
         var (problem, status) = (await HttpProblem.OfAsync(answer.Content, token), (int)answer.StatusCode);
         var reason = status switch
         {
-            404 or 405 when operation.IfUnknown is { } advice => advice,
             _ when problem.Detail is { } detail => detail,
             // A node says in plain text why it refuses a certificate, or a caller that means another node.
             403 or 421 => $"{http.BaseAddress}: {await answer.Content.ReadAsStringAsync(token)}",
-            _ => $"{http.BaseAddress} answers {status}. The server is not a node of a cluster, or it runs an earlier version, which does "
-                + "not answer operators.",
+            _ => $"{http.BaseAddress} answers {status}. The server is not a node of a cluster.",
         };
         return new(reason, status, problem.Type ?? (status == 404 ? "not-found" : ""));
     }

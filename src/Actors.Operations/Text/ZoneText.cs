@@ -3,8 +3,7 @@ namespace Actors.Operations;
 /// <summary>The zones of a cluster for people.</summary>
 internal static class ZoneText
 {
-    /// <summary>The nodes by their decided zones, and last those that have none. A removed node is left out, and so are all nodes if an
-    /// earlier release was asked.</summary>
+    /// <summary>The nodes by their decided zones, and last those that have none. A removed node is left out.</summary>
     public static IReadOnlyList<IGrouping<string?, NodeStatus>> ByZone(this ClusterStatus status) =>
         [
             .. status

@@ -109,7 +109,7 @@ internal sealed record Roster(
     public IEnumerable<string> Types() => Declared().SelectMany(silo => silo.Classes.Keys).Union(Kept.Select(rule => rule.Type));
 
     /// <summary>The rule for the states of a grain type in a storage: the longest of the silos that have both. No silo can tell whose
-    /// states those of an unknown type are, so there all silos with the storage count. A silo of 0.5 may have any rule.</summary>
+    /// states those of an unknown type are, so there all silos with the storage count. Unknown settings may be any rule.</summary>
     /// <returns>Null if no silo counts. Then nothing expires.</returns>
     public StateRule? RuleOf(string storage, string type)
     {
@@ -119,7 +119,7 @@ internal sealed record Roster(
             from entry in Entries
             where !isKnown || entry.Declaration.HasClass(name)
             let feature = entry.Declaration.FindStorage(storage)
-            where feature is not null || entry.Declaration.IsEarlier()
+            where feature is not null || HasUnknownSettings(entry.Declaration)
             select feature is null ? new(ExpireAfter: null, Moves: false) : StateRule.Of(feature);
         var kept = Kept.Where(rule => rule.Storage == storage && (!isKnown || rule.Type == name));
         return StateRule.Longest(declared.Concat(kept.Select(rule => rule.Rule)));
@@ -158,7 +158,10 @@ internal sealed record Roster(
             : this;
     }
 
-    private IEnumerable<SiloDeclaration> Declared() => Entries.Select(entry => entry.Declaration).Where(silo => !silo.IsEarlier());
+    private IEnumerable<SiloDeclaration> Declared() => Entries.Select(entry => entry.Declaration).Where(silo => !HasUnknownSettings(silo));
+
+    /// <summary>A stored roster may have a guest of 0.5, with its classes and without a format or features.</summary>
+    private static bool HasUnknownSettings(SiloDeclaration silo) => silo.Format == 0;
 
     private static byte[] BytesOf(SiloDeclaration declaration) =>
         JsonSerializer.SerializeToUtf8Bytes(declaration, DeclarationJson.Default.SiloDeclaration);

@@ -16,12 +16,6 @@ internal sealed record SiloDeclaration(
     IReadOnlyList<Feature> Features
 )
 {
-    /// <summary>Stands for a silo of 0.5, of which only the classes are known.</summary>
-    public static SiloDeclaration OfEarlier(IReadOnlyDictionary<string, string> classes) => new("0.5", 0, "", classes, []);
-
-    /// <summary>Whether it is <see cref="OfEarlier"/>.</summary>
-    public bool IsEarlier() => Format == 0;
-
     /// <summary>Whether it runs no application: it has no grain class, and no feature beyond those of <c>UseWriteOnce</c>.</summary>
     public bool IsServer() =>
         Classes.Count == 0
@@ -38,12 +32,11 @@ internal sealed record SiloDeclaration(
     /// <summary>One of its <see cref="Storages"/>; null if it lacks it.</summary>
     public Feature? FindStorage(string name) => Storages().FirstOrDefault(storage => storage.Name == name);
 
-    /// <summary>Whether its registers allow purges, and the names of its storages that have <c>MoveFrom</c>.</summary>
-    public (bool Allows, string[] Moving) PurgeTerms() =>
-        (
-            Find(FeatureKinds.Registers)?.ValueOf(SettingNames.AllowsPurges) != bool.FalseString,
-            [.. Storages().Where(storage => StateRule.Of(storage).Moves).Select(storage => storage.Name)]
-        );
+    /// <summary>Whether its registers allow purges.</summary>
+    public bool AllowsPurges() => Find(FeatureKinds.Registers)?.ValueOf(SettingNames.AllowsPurges) != bool.FalseString;
+
+    /// <summary>The names of its storages that have <c>MoveFrom</c>.</summary>
+    public IEnumerable<string> MovingStorages() => Storages().Where(storage => StateRule.Of(storage).Moves).Select(storage => storage.Name);
 
     /// <summary>Whether it has the class of a grain type, which may have type arguments.</summary>
     public bool HasClass(string type) => Classes.ContainsKey(ClassOf(type));

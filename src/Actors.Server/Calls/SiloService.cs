@@ -15,7 +15,7 @@ internal sealed class SiloService<T>(IServiceProvider services, GrainInterfaceTy
     public T At(SiloAddress silo) => GetGrainService(silo);
 
     /// <summary>Whether a silo has marked the service as running. A silo that only references this library has the interface too, and would
-    /// log an error for each call. Release 0.6 marks only the services for declarations, features and handovers.</summary>
+    /// log an error for each call.</summary>
     public bool RunsIn(GrainManifest? silo) => silo?.Interfaces.GetValueOrDefault(_type)?.Properties.ContainsKey($"{_type}") == true;
 }
 

@@ -87,26 +87,16 @@ internal sealed partial class Admission(
     private async Task<List<string>> ListLogsAsync(List<ServiceScope> scopes, CancellationToken cancellationToken)
     {
         var logs = new List<string>();
-        try
-        {
-            foreach (var prefix in scopes.Select(scope => scope.Prefix).Distinct())
-                for (LogPage? page = null; page is not { Next: null }; logs.AddRange(page.Names))
-                    page = await LogListing.ReadAsync(ReadAsync, prefix, page?.Next, limit: 1000);
-        }
-        catch (NotSupportedException)
-        {
-            // The cluster has not reached the format of lists.
-        }
+        foreach (var prefix in scopes.Select(scope => scope.Prefix).Distinct())
+            for (LogPage? page = null; page is not { Next: null }; logs.AddRange(page.Names))
+                page = await LogListing.ReadAsync(ReadAsync, prefix, page?.Next, limit: 1000);
         return logs;
 
         // A list needs nodes that have joined, and by then their features have begun logs under their own ServiceId. So nodes that start
         // together look at their own stores.
         async Task<StorePage> ReadAsync(RangeRequest request)
         {
-            if (
-                silo.Host is not { Node: var node } host
-                || node.Layout.Covers(nodes.Names.Append(host.Name).Intersect(host.Nodes))
-            )
+            if (silo.Host is not { Node: var node } host || node.Layout.Covers(nodes.Names.Append(host.Name).Intersect(host.Nodes)))
                 return await silo.Registers.ReadRangeAsync(request, cancellationToken);
             await node.RollCall.WaitAsync(cancellationToken);
             return (await host.Ranges.Source.ReadAsync(node, request, node.Layout.Epoch, node.Layout.Fingerprint)).Page;

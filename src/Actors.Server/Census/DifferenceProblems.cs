@@ -19,8 +19,6 @@ internal sealed class DifferenceProblems(
     IServiceProvider services
 ) : IProblemSource
 {
-    private const string Earlier = "declarations";
-
     public async Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken)
     {
         if (!membership.Addresses.ContainsKey(membership.Name))
@@ -28,12 +26,7 @@ internal sealed class DifferenceProblems(
         var running = await declared.AllAsync(timeouts.OfSource / 2, cancellationToken);
         var silos = running.Where(silo => silo.Declaration is not null).Select(silo => (silo.Id, Declaration: silo.Declaration!)).ToList();
         var limit = SiloCensus.DeploymentTimeOf(silos.Select(silo => silo.Declaration)) ?? options.Value.DeploymentTime;
-        var differences = Difference.Among(silos);
-        if (running.Where(silo => silo.IsEarlier).Select(silo => silo.Id).ToList() is [_, ..] earlier)
-            differences.Add(
-                new(Earlier, [("none (release 0.5)", earlier), ("present", [.. silos.Select(silo => silo.Id)])], MayLast: true)
-            );
-        var found = differences.Select(difference => FindingOf(difference, limit)).Append(DirectoryUse.FindMixed(silos)).OfType<Finding>();
+        var found = Difference.Among(silos).Select(each => FindingOf(each, limit)).Append(DirectoryUse.FindMixed(silos)).OfType<Finding>();
         return [.. found.UnionBy(OfAbsent([.. running.Select(silo => silo.Id)], limit), finding => finding.Subject)];
     }
 
@@ -81,7 +74,6 @@ internal sealed class DifferenceProblems(
         {
             SettingNames.ExpireAfter => " A state expires by the longest value of the silos with its class, and never if one has none.",
             SettingNames.MoveFrom => " The ids of cleared states stay while any silo has MoveFrom.",
-            Earlier => " States of the classes on a silo of 0.5 do not expire.",
             _ => "",
         };
 

@@ -72,24 +72,12 @@ internal sealed class SiloCensus(
 
     /// <summary>This can only lengthen a rule.</summary>
     private static Roster With(Roster roster, IEnumerable<RunningSilo> silos) =>
-        silos.Aggregate(roster, (some, silo) => DeclarationOf(silo) is { } declaration ? some.With(silo.Id, declaration) : some);
+        silos.Aggregate(roster, (some, silo) => silo.Declaration is { } declaration ? some.With(silo.Id, declaration) : some);
 
-    private static SiloDeclaration? DeclarationOf(RunningSilo silo) =>
-        silo.IsEarlier
-            ? SiloDeclaration.OfEarlier(
-                new SortedDictionary<string, string>(
-                    silo.Manifest!.Grains.ToDictionary(grain => $"{grain.Key}", grain => OwnDeclaration.DirectoryOf(grain.Value)),
-                    StringComparer.Ordinal
-                )
-            )
-            : silo.Declaration;
-
-    /// <summary>A silo is only entered by itself, because it may be refused. The exception is a guest of 0.5, which stops for its
-    /// upgrade.</summary>
-    private Roster Tidied(Roster stored, RunningSilo[] running)
+    /// <summary>A silo is only entered by itself, because it may be refused.</summary>
+    private Roster Tidied(Roster roster, RunningSilo[] running)
     {
         var (nodes, active) = (host.Node.Layout.Nodes, running.Select(silo => silo.Id).ToHashSet());
-        var roster = With(stored, running.Where(silo => silo.IsEarlier && !nodes.Contains(silo.Name)));
         var missed = roster.Silos().Select(silo => silo.Id).Where(silo => !nodes.Contains(silo.Name)).Except(active);
         lock (_lock)
             _missed = missed.ToDictionary(silo => silo, silo => _missed.GetValueOrDefault(silo, time.GetTimestamp()));

@@ -14,8 +14,7 @@ public interface IClusterOperator
     /// <returns>The cluster as this silo sees it. A node that does not answer within a second or two is silent.</returns>
     /// <exception cref="InvalidOperationException">This silo's node is not running.</exception>
     /// <exception cref="ClusteringException">This silo is a guest, and no node answers.</exception>
-    /// <exception cref="NotSupportedException">This implementation has been written for an earlier version.</exception>
-    Task<ClusterStatus> GetStatusAsync(CancellationToken cancellationToken = default) => throw TooOld();
+    Task<ClusterStatus> GetStatusAsync(CancellationToken cancellationToken = default);
 
     /// <summary>
     /// Writes a backup: all that was decided before the call, and nothing whose cause is missing. Callers go on meanwhile, and a majority
@@ -26,12 +25,11 @@ public interface IClusterOperator
     /// <param name="cancellationToken">Ends the call.</param>
     /// <returns>What the backup has.</returns>
     /// <exception cref="BackupException">The cluster refuses, or too few nodes are left to go on. The message says why.</exception>
-    /// <exception cref="NotSupportedException">This implementation has been written for an earlier version.</exception>
     Task<BackupSummary> BackUpAsync(
         Stream backup,
         IProgress<BackupProgress>? progress = null,
         CancellationToken cancellationToken = default
-    ) => throw TooOld();
+    );
 
     /// <summary>Writes a backup into a file, which has its name only once the backup is whole and on the disk. On Unix, only its owner can
     /// read it. Goes on with what an interrupted call has left (<c>.part</c>), if that was less than 10 minutes ago.</summary>
@@ -42,12 +40,11 @@ public interface IClusterOperator
     /// <returns>What the backup has.</returns>
     /// <exception cref="BackupException">The cluster refuses, too few nodes are left to go on, or the file cannot be written. The message
     /// says why.</exception>
-    /// <exception cref="NotSupportedException">This implementation has been written for an earlier version.</exception>
     Task<BackupSummary> BackUpToFileAsync(
         string file,
         IProgress<BackupProgress>? progress = null,
         CancellationToken cancellationToken = default
-    ) => throw TooOld();
+    );
 
     /// <summary>
     /// Restores a backup into this cluster, which must be new: all its nodes run, and nothing was decided. Start them with
@@ -60,12 +57,11 @@ public interface IClusterOperator
     /// <returns>What the backup has.</returns>
     /// <exception cref="BackupException">The backup is not whole, or the cluster refuses: a node does not answer, or the cluster is in use.
     /// The message says which.</exception>
-    /// <exception cref="NotSupportedException">This implementation has been written for an earlier version.</exception>
     Task<BackupSummary> RestoreAsync(
         Stream backup,
         IProgress<BackupProgress>? progress = null,
         CancellationToken cancellationToken = default
-    ) => throw TooOld();
+    );
 
     /// <summary>Backs the cluster up until the call is cancelled, as <c>actors backup --follow</c> does: a full backup, then increments.
     /// A later call continues where this one ends. It reports failures, and tries again.</summary>
@@ -75,32 +71,29 @@ public interface IClusterOperator
     /// <param name="cancellationToken">Ends the call, with an <see cref="OperationCanceledException"/>.</param>
     /// <exception cref="BackupException">The directory cannot be written, or another follower writes to it.</exception>
     /// <exception cref="ArgumentOutOfRangeException">An option is out of its range.</exception>
-    /// <exception cref="NotSupportedException">This implementation has been written for an earlier version.</exception>
     Task BackUpContinuouslyAsync(
         string directory,
         ContinuousBackupOptions? options = null,
         IProgress<BackupEvent>? progress = null,
         CancellationToken cancellationToken = default
-    ) => throw TooOld();
+    );
 
     /// <summary>Does the same as <see cref="RestoreAsync"/> with a chosen moment and timeline, or as a drill.</summary>
     /// <param name="backups">A directory of backups, or one backup, on the machine of this silo.</param>
     /// <returns>What was restored. Check its <see cref="BackupSummary.Warning"/>.</returns>
     /// <exception cref="BackupException">The moment is missing, ambiguous or damaged, or the cluster refuses.</exception>
     /// <exception cref="ArgumentException">The options name both a time and a moment.</exception>
-    /// <exception cref="NotSupportedException">This implementation has been written for an earlier version.</exception>
     Task<BackupSummary> RestoreMomentAsync(
         string backups,
         RestoreOptions options,
         IProgress<BackupProgress>? progress = null,
         CancellationToken cancellationToken = default
-    ) => throw TooOld();
+    );
 
     /// <summary>Ends a restore drill permanently. The application's background work starts within seconds.</summary>
     /// <returns>Whether the cluster was a drill.</returns>
     /// <exception cref="ClusteringException">No quorum answers, and the outcome is unknown. Call it again.</exception>
-    /// <exception cref="NotSupportedException">This implementation has been written for an earlier version.</exception>
-    Task<bool> PromoteAsync(CancellationToken cancellationToken = default) => throw TooOld();
+    Task<bool> PromoteAsync(CancellationToken cancellationToken = default);
 
     /// <summary>Does the same as <see cref="RestoreAsync"/> with one moment of a directory of backups.</summary>
     /// <param name="directory">The directory, on the machine of this silo.</param>
@@ -110,13 +103,12 @@ public interface IClusterOperator
     /// <param name="cancellationToken">Ends the call.</param>
     /// <returns>What was restored, and its moment.</returns>
     /// <exception cref="BackupException">There is no such moment, one of its files is bad, or the cluster refuses.</exception>
-    /// <exception cref="NotSupportedException">This implementation has been written for an earlier version.</exception>
     Task<BackupSummary> RestoreFromDirectoryAsync(
         string directory,
         DateTimeOffset? at = null,
         IProgress<BackupProgress>? progress = null,
         CancellationToken cancellationToken = default
-    ) => throw TooOld();
+    );
 
     /// <summary>
     /// Replaces the stores that a node has lost by its present, new ones. The new stores inherit what the other nodes hold, and then vote.
@@ -192,9 +184,7 @@ public interface IClusterOperator
     /// <returns>Why the zones do not change, with what to do; null if they are being changed, or were before.</returns>
     /// <exception cref="ClusteringException">No quorum answers.</exception>
     /// <exception cref="InvalidOperationException">This silo's node is not running.</exception>
-    /// <exception cref="NotSupportedException">This implementation has been written for an earlier version.</exception>
-    Task<string?> SetZonesAsync(IReadOnlyDictionary<string, string>? zones = null, CancellationToken cancellationToken = default) =>
-        throw TooOld();
+    Task<string?> SetZonesAsync(IReadOnlyDictionary<string, string>? zones = null, CancellationToken cancellationToken = default);
 
     /// <summary>
     /// Keeps the cluster in its present format until <see cref="BeginFormatAsync"/>, so that the way back to the earlier release stays
@@ -205,8 +195,7 @@ public interface IClusterOperator
     /// <returns>Why the format is not held; null if it is.</returns>
     /// <exception cref="ClusteringException">No quorum answers.</exception>
     /// <exception cref="InvalidOperationException">This silo's node is not running.</exception>
-    /// <exception cref="NotSupportedException">This implementation has been written for an earlier version.</exception>
-    Task<string?> HoldFormatAsync(CancellationToken cancellationToken = default) => throw TooOld();
+    Task<string?> HoldFormatAsync(CancellationToken cancellationToken = default);
 
     /// <summary>
     /// Lifts the hold of <see cref="HoldFormatAsync"/>, and ends the wait for a stopped application. The next format then begins once all
@@ -217,7 +206,7 @@ public interface IClusterOperator
     /// <param name="cancellationToken">Ends the call; what it has proposed may be decided all the same.</param>
     /// <returns>Why the cluster refuses; null if it does not.</returns>
     /// <inheritdoc cref="HoldFormatAsync" path="/exception"/>
-    Task<string?> BeginFormatAsync(bool despiteClients = false, CancellationToken cancellationToken = default) => throw TooOld();
+    Task<string?> BeginFormatAsync(bool despiteClients = false, CancellationToken cancellationToken = default);
 
     /// <summary>Erases cleared and overwritten state from the files of all nodes now, while they serve, as <c>actors compact</c> does.
     /// It also erases the delivered events of streams that are past their retention. Older backups keep that data.</summary>
@@ -226,9 +215,7 @@ public interface IClusterOperator
     /// <returns>Whether all is erased, and the ids that stay. If a node is down, it is not: call again when that is back.</returns>
     /// <exception cref="ClusteringException">This silo is a guest, and no node answers or compacts.</exception>
     /// <exception cref="InvalidOperationException">The registers of this silo's node are not running.</exception>
-    /// <exception cref="NotSupportedException">This implementation has been written for an earlier version.</exception>
-    Task<CompactionSummary> CompactAsync(IProgress<string>? progress = null, CancellationToken cancellationToken = default) =>
-        throw TooOld();
+    Task<CompactionSummary> CompactAsync(IProgress<string>? progress = null, CancellationToken cancellationToken = default);
 
     /// <summary>Takes states back to a moment while the cluster runs, as <c>actors state revert</c> does. It makes a plan, syncs it to a
     /// file, and writes each value as a new version if the state has not been written since the plan. If it is interrupted, call it again
@@ -244,13 +231,12 @@ public interface IClusterOperator
     /// <exception cref="RegisterException">No quorum answers. Some states may be changed: call it again.</exception>
     /// <exception cref="ClusteringException">This silo is a guest, and its node does not answer. Call it again.</exception>
     /// <exception cref="InvalidOperationException">The registers of this silo's node are not running.</exception>
-    /// <exception cref="NotSupportedException">This implementation has been written for an earlier version.</exception>
     Task<RevertSummary> RevertStatesAsync(
         StateRevert revert,
         string undoFile,
         RevertOptions? options = null,
         CancellationToken cancellationToken = default
-    ) => throw TooOld();
+    );
 
     /// <summary>Takes back a revert, also an unfinished one, in each state that still has what the revert wrote. If it is interrupted, call
     /// it again.</summary>
@@ -258,8 +244,7 @@ public interface IClusterOperator
     /// <param name="options">How it runs; null for the defaults.</param>
     /// <param name="cancellationToken">Interrupts the call.</param>
     /// <inheritdoc cref="RevertStatesAsync" path="/returns|/exception"/>
-    Task<RevertSummary> UndoRevertAsync(string undoFile, RevertOptions? options = null, CancellationToken cancellationToken = default) =>
-        throw TooOld();
+    Task<RevertSummary> UndoRevertAsync(string undoFile, RevertOptions? options = null, CancellationToken cancellationToken = default);
 
     /// <summary>Reads the versions of a grain's states from backups, as <c>actors state history</c> does. It asks no node.</summary>
     /// <param name="grain">As in <c>GrainId.Parse("cart/ada")</c>.</param>
@@ -276,7 +261,4 @@ public interface IClusterOperator
         int limit = 100,
         CancellationToken cancellationToken = default
     ) => new HistoryReader(new() { Prefix = grain.ToString(), IsExact = true }, limit).ReadAsync(backups, since, cancellationToken);
-
-    private static NotSupportedException TooOld() =>
-        new("This implementation of IClusterOperator has been written for an earlier version.");
 }

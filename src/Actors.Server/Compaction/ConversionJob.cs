@@ -6,8 +6,8 @@ using Microsoft.Extensions.Logging;
 
 namespace Actors.Server.Compaction;
 
-/// <summary>Converts the grain states in a store of 0.6 to rows, once the cluster has reached their format. After a restore or an
-/// inheritance, it converts the floors that have got no slot.</summary>
+/// <summary>Converts the grain states in a store of 0.6 to rows. After a restore or an inheritance, it converts the floors that
+/// have got no slot.</summary>
 internal sealed partial class ConversionJob(NodeStore store, Scheduler scheduler, JobHost host, ILoggerFactory loggers)
     : ServingWork(host, Subject)
 {

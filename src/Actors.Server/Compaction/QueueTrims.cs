@@ -37,9 +37,7 @@ internal sealed class QueueTrims(IServiceProvider services, [OwnClock] TimeProvi
             select new KeptData
             {
                 Subject = IStreamErasure.EventsOf(provider),
-                Reason =
-                    "Only a running silo of this release trims the queues that it delivers. Start or upgrade the silos with the "
-                    + "provider. Then compact again.",
+                Reason = "Only a running silo trims the queues that it delivers. Start the silos with the provider. Then compact again.",
             };
         return
         [
@@ -68,9 +66,8 @@ internal sealed class QueueTrims(IServiceProvider services, [OwnClock] TimeProvi
         CancellationToken cancellationToken
     )
     {
-        // Another release may lack the method.
-        var asked = running.SelectMany(silos => silos).Where(silo => silo.Declaration!.Release == Silos.Own.Release);
-        return (await Task.WhenAll(asked.DistinctBy(silo => silo.Address).Select(AskAsync))).SelectMany(queues => queues);
+        var asked = running.SelectMany(silos => silos).DistinctBy(silo => silo.Address);
+        return (await Task.WhenAll(asked.Select(AskAsync))).SelectMany(queues => queues);
 
         async Task<IEnumerable<(string, TrimmedQueue)>> AskAsync(RunningSilo silo)
         {

@@ -9,12 +9,9 @@ namespace Actors.Server.Declarations;
 /// <summary>An active silo.</summary>
 /// <param name="Name">Its name. Guests may share one.</param>
 /// <param name="Manifest">Its grain classes and interfaces; null if it has not answered.</param>
-/// <param name="Declaration">Null if it has not answered, or declares nothing: it runs 0.5, or has no part of this library.</param>
+/// <param name="Declaration">Null if it has not answered, or has no part of this library.</param>
 internal sealed record RunningSilo(string Name, SiloAddress Address, GrainManifest? Manifest, SiloDeclaration? Declaration)
 {
-    /// <summary>A grain that every silo has since 0.5.</summary>
-    private const string OfLibrary = "actors.data";
-
     public SiloId Id => new(Name, Address.ToParsableString());
 
     public bool HasAnswered => Manifest is not null;
@@ -24,15 +21,6 @@ internal sealed record RunningSilo(string Name, SiloAddress Address, GrainManife
 
     /// <summary>Whether it has declared that it runs no application.</summary>
     public bool IsServer => Declaration?.IsServer() == true;
-
-    /// <summary>Whether it runs 0.5, which has settings but declares none.</summary>
-    public bool IsEarlier { get; } = IsOfEarlier(Manifest);
-
-    /// <summary>Whether a silo runs 0.4 or earlier. Every release has the interface of the acceptors.</summary>
-    public static bool IsTooOld(GrainManifest manifest) =>
-        !manifest.HasClass(OfLibrary)
-        && !manifest.Interfaces.ContainsKey(DeclarationService.Interface)
-        && manifest.Interfaces.ContainsKey(GrainInterfaceType.Create("actors.acceptor"));
 
     /// <summary>Makes a call to this silo.</summary>
     /// <exception cref="UnknownOutcomeException">The silo does not answer.</exception>
@@ -51,9 +39,6 @@ internal sealed record RunningSilo(string Name, SiloAddress Address, GrainManife
             );
         }
     }
-
-    private static bool IsOfEarlier(GrainManifest? manifest) =>
-        manifest is not null && manifest.HasClass(OfLibrary) && !manifest.Interfaces.ContainsKey(DeclarationService.Interface);
 }
 
 /// <summary>Finds out what the active silos are. Each is asked once, and no answer needs a quorum.</summary>
@@ -72,13 +57,6 @@ internal sealed class DeclaredSilos(
 
     /// <summary>The declaration of this silo.</summary>
     public SiloDeclaration Own => own.Value;
-
-    /// <summary>The name of an active silo that is known to run 0.4 or earlier; null if there is none. Asks no silo.</summary>
-    public string? FindTooOld() =>
-        members
-            .CurrentSnapshot.Members.Values.Where(member => member.Status == SiloStatus.Active)
-            .FirstOrDefault(member => manifests.Current.Silos.TryGetValue(member.SiloAddress, out var known) && RunningSilo.IsTooOld(known))
-            ?.Name;
 
     /// <summary>All active silos, in the order of their names.</summary>
     /// <param name="timeout">How long to wait for a silo that has never answered.</param>

@@ -27,10 +27,6 @@ internal sealed class OwnDeclaration(IServiceProvider services)
     /// <summary>Why the cluster refuses the silo; null if it does not, or not yet.</summary>
     public string? Refusal { get; private set; }
 
-    /// <summary>The directory of a grain class in the manifest of a silo.</summary>
-    public static string DirectoryOf(GrainProperties grain) =>
-        grain.Properties.GetValueOrDefault(WellKnownGrainTypeProperties.GrainDirectory) ?? "default";
-
     /// <summary>The cluster has decided. After a restore it does again.</summary>
     public void OnVerdict(string? refusal)
     {
@@ -54,6 +50,9 @@ internal sealed class OwnDeclaration(IServiceProvider services)
             StringComparer.Ordinal
         );
     }
+
+    private static string DirectoryOf(GrainProperties grain) =>
+        grain.Properties.GetValueOrDefault(WellKnownGrainTypeProperties.GrainDirectory) ?? "default";
 
     private SiloDeclaration Gather() =>
         new(

@@ -4,7 +4,7 @@ using Orleans.Services;
 
 namespace Actors.Server.Diagnostics;
 
-/// <summary>Tells the application's figures of one node or guest. Silos of 0.8 lack this service.</summary>
+/// <summary>Tells the application's figures of one node or guest.</summary>
 /// <remarks>Orleans derives the address of a service from the full name of its interface: do not rename or move it.</remarks>
 [Alias("actors.figures")]
 internal interface IFiguresService : IGrainService

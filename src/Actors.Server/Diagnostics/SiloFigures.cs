@@ -20,7 +20,7 @@ internal interface ISiloFigures
 
 /// <summary>A silo's figures, or why there are none.</summary>
 /// <param name="Name">Guests may share a name.</param>
-/// <param name="Figures">Null if the silo has a <paramref name="Problem"/>, or runs an earlier release.</param>
+/// <param name="Figures">Null if the silo has a <paramref name="Problem"/>, or has no registers.</param>
 /// <param name="Problem">Why the silo has not answered; null if it has, or was not asked.</param>
 internal sealed record SiloReport(string Name, SiloAddress Address, bool IsGuest, ApplicationFigures? Figures, string? Problem = null);
 

@@ -53,9 +53,7 @@ internal sealed class ClusterFailures(FeatureSilos silos) : IClusterFailures
     {
         if (running.Contains(provider) || await FindProvidersAsync(running, cancellationToken) is var all && all.Contains(provider))
             return provider;
-        var advice = all is []
-            ? $"No silo has called AddWriteOnceStreams. {FeatureSilos.NotOfEarlier}"
-            : $"Its stream providers are: {string.Join(", ", all)}.";
+        var advice = all is [] ? "No silo has called AddWriteOnceStreams." : $"Its stream providers are: {string.Join(", ", all)}.";
         throw ProblemException.NotFound($"The cluster has no stream provider '{provider}' that keeps its events. {advice}");
     }
 }

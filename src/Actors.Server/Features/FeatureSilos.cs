@@ -17,9 +17,6 @@ internal sealed class FeatureSilos(
     [OwnClock] TimeProvider time
 )
 {
-    /// <summary>Ends what is said of a feature that no silo has declared.</summary>
-    public const string NotOfEarlier = "Silos of 0.5 are not checked: if such a silo has the feature, ask that silo.";
-
     private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(2);
 
     /// <summary>The declaration of this silo.</summary>

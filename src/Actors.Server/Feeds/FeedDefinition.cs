@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using Actors.GrainState.Versions;
 using Actors.Protocol.Feeds;
-using Actors.Protocol.Node.Identity;
 using Orleans.Metadata;
 
 namespace Actors.Server.Feeds;
@@ -27,13 +26,6 @@ internal sealed partial record FeedDefinition(string Name, StateQuery Query, Fun
                 $"The name of a feed has 1 to 100 ASCII letters, digits, dots, hyphens and underscores, unlike '{name}'."
             );
     }
-
-    /// <summary>Why no feed can run in a format; null if feeds can.</summary>
-    public static string? TooEarly(int format) =>
-        format >= FormatRange.V14
-            ? null
-            : $"Feeds need format {FormatRange.V14}, and the cluster still works in format {format}. Finish the upgrade of all nodes and "
-                + "guests: 'actors status' names what it waits for. A cluster without UseWriteOnce stays in its first format.";
 
     public static FeedSelection SelectionOf(StateQuery query) =>
         new(

@@ -26,7 +26,7 @@ internal sealed partial class FeedLeader
                 Silo = local.Name,
                 LagSeconds = Math.Round(Math.Max(_loop.Lag.TotalSeconds, _delivery?.Failing?.TotalSeconds ?? 0), 3),
                 SetAsideCount = aside?.Count ?? 0,
-                Detail = failure ?? FeedDefinition.TooEarly(silo.Registers.Format) ?? _unmatched?.Detail ?? Postponement,
+                Detail = failure ?? _unmatched?.Detail ?? Postponement,
             };
         }
     }

@@ -1,7 +1,6 @@
 using Actors.GrainState.Versions;
 using Actors.Protocol.Feeds;
 using Actors.Server.Background;
-using Actors.Server.Node;
 using Actors.Server.Timelines;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -16,7 +15,6 @@ internal sealed partial class FeedLeader(
     FeedNodes nodes,
     FeedReader reader,
     GrainLogs logs,
-    SiloRegisters silo,
     ILocalSiloDetails local,
     FeedSelections selections,
     ClusterTimeline timelines,
@@ -63,7 +61,7 @@ internal sealed partial class FeedLeader(
         try
         {
             var record = await _log.ReadAsync().WaitAsync(lost);
-            if (!record.IsPaused && record.Term <= term && FeedDefinition.TooEarly(silo.Registers.Format) is null)
+            if (!record.IsPaused && record.Term <= term)
             {
                 if (await CompareAsync(lost) is not { Yields: false, Query: var query })
                     return null;

@@ -28,8 +28,8 @@ internal sealed record FeedRecord(
     bool Adopts = false
 )
 {
-    /// <summary>Ends the stored placement while <see cref="AsideStates.ExceedsRecord"/>. A leader of 0.6 would ignore a new member, but
-    /// lists if the placement differs.</summary>
+    /// <summary>Ends the stored placement while <see cref="AsideStates.ExceedsRecord"/>. The next leader then finds another
+    /// placement, and lists.</summary>
     public const string Unfinished = " (unfinished)";
 
     public static FeedRecord Empty { get; } = new(null, []);

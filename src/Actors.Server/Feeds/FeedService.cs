@@ -109,7 +109,7 @@ internal sealed class FeedService(GrainId id, Silo silo, ILoggerFactory loggers,
 
     private static async Task<StoreNotes> ReadAsync(PaxosNode node, byte[] json, long layout)
     {
-        if ((node.NotVotingReason ?? FeedDefinition.TooEarly(node.Layout.Format)) is { } reason)
+        if (node.NotVotingReason is { } reason)
             throw new NotVotingException(node.Name, reason);
         var request = JsonSerializer.Deserialize(json, FeedJson.Default.FeedRequest)!;
         var begun = await node.AskAcceptorsAsync(acceptors => request.Begin(node.Name, acceptors.OpenNotes(), Guid.NewGuid()));

@@ -5,7 +5,7 @@ namespace Actors;
 
 /// <summary>Waits for the feeds of state in the cluster, and steers them. Each silo with <c>UseWriteOnce</c> has this service.</summary>
 /// <remarks>A call throws <see cref="ArgumentException"/> if the cluster has no feed of that name, and <see cref="RegisterException"/> if
-/// no quorum answers. A change throws <see cref="InvalidOperationException"/> while an upgrade from 0.5 is unfinished.</remarks>
+/// no quorum answers.</remarks>
 [SuppressMessage("ApiDesign", "RS0026", Justification = "The overloads differ in a required argument.")]
 public interface IStateFeeds
 {
@@ -29,8 +29,7 @@ public interface IStateFeeds
     Task RebuildAsync(string feed, CancellationToken cancellationToken = default);
 
     /// <summary>Lets a feed take over a target that belongs to another cluster. The feed replaces all data there with its own.</summary>
-    /// <exception cref="NotSupportedException">An application's own implementation lacks this method.</exception>
-    Task AdoptAsync(string feed, CancellationToken cancellationToken = default) => throw new NotSupportedException();
+    Task AdoptAsync(string feed, CancellationToken cancellationToken = default);
 
     /// <summary>Forgets a feed that was removed from the code. Its target stays as it is.</summary>
     /// <exception cref="InvalidOperationException">A running silo has the feed.</exception>

@@ -143,13 +143,7 @@ internal sealed class StateFeeds(
     {
         FeedDefinition.RequireName(feed);
         var (log, isDeclared) = (new FeedLog(logs, feed), (await SilosAsync(cancellationToken)).Contains(feed));
-        await log.ChangeAsync(
-            record =>
-                !log.Exists && !isDeclared ? throw Unknown(feed)
-                : FeedDefinition.TooEarly(silo.Registers.Format) is { } reason ? throw new InvalidOperationException(reason).Expected()
-                : change(record),
-            cancellationToken
-        );
+        await log.ChangeAsync(record => !log.Exists && !isDeclared ? throw Unknown(feed) : change(record), cancellationToken);
     }
 
     private async Task<IReadOnlyList<FeedStatus>> ListAsync(
@@ -210,11 +204,10 @@ internal sealed class StateFeeds(
     private async Task<List<string>> StoredAsync(CancellationToken cancellationToken)
     {
         var names = new List<string>();
-        if (FeedDefinition.TooEarly(silo.Registers.Format) is null)
-            await foreach (var page in silo.PagesAsync(RangeKind.Heads, KeySpace.Log + FeedLog.Prefix, cancellationToken))
-            foreach (var (key, _) in page.Registers)
-                if (SlotKey.TryParse(key, out var last))
-                    names.Add(last.Log[FeedLog.Prefix.Length..]);
+        await foreach (var page in silo.PagesAsync(RangeKind.Heads, KeySpace.Log + FeedLog.Prefix, cancellationToken))
+        foreach (var (key, _) in page.Registers)
+            if (SlotKey.TryParse(key, out var last))
+                names.Add(last.Log[FeedLog.Prefix.Length..]);
         return names;
     }
 }

@@ -1,7 +1,5 @@
 using Actors.GrainState;
 using Actors.GrainState.Json;
-using Actors.Infrastructure;
-using Actors.Protocol.Node.Identity;
 using Actors.Server.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -30,12 +28,9 @@ internal sealed class StateSerializer(IServiceProvider services) : IPostConfigur
 
     private StateSerializers SerializersOf(string name, WriteOnceGrainStorageOptions options) =>
         new(
-            new(name, options.FormerNames, options.SystemTextJsonTypes, options.StateBytesMax, MayRollBack),
+            new(name, options.FormerNames, options.SystemTextJsonTypes, options.StateBytesMax),
             services.GetRequiredService<IOptions<OrleansJsonSerializerOptions>>().Value.JsonSerializerSettings,
             services.GetRequiredService<ILoggerFactory>().CreateLogger(LogCategories.Json),
             services.GetRequiredService<StateLosses>()
         );
-
-    /// <summary><c>AddWriteOnce</c> alone never leaves the first format, so nothing can wait there.</summary>
-    private bool MayRollBack() => services.GetService<IRegisters>() is ILogRegisters { Format: > FormatRange.V3 and < FormatRange.V15 };
 }

@@ -28,7 +28,7 @@ internal static class StorageDeclarations
         var formerNames = Names.Of(options.FormerNames.Select(former => $"{former.Key} = {former.Value.Name}"));
         var handed = Names.Of(options.SystemTextJsonTypes.Select(type => type.Name));
         var isLowered = options.StateBytesMax < StateLog.StateBytesMax;
-        // Silos of 0.8 and earlier declare their default of 1 MiB. Leaving the present default out avoids a reported difference.
+        // A silo of 0.9 leaves the default out too, so no difference is reported.
         (string, object?)[] lowered = isLowered ? [(nameof(options.StateBytesMax), options.StateBytesMax)] : [];
         return Feature.Of(
             FeatureKinds.Storage,

@@ -79,8 +79,7 @@ internal sealed class CopyPage
     [Id(2)]
     public string? Owner { get; set; }
 
-    /// <summary>The <see cref="ETags"/> count only if the head has the same series. A feed of 0.7 records no ETags, and drops the head's
-    /// series with its first, empty batch.</summary>
+    /// <summary>The <see cref="ETags"/> count only if the head has the same series. The copies of 0.7 have neither.</summary>
     [Id(3)]
     public string? Series { get; set; }
 

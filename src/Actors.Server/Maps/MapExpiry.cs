@@ -66,7 +66,7 @@ internal sealed partial class MapExpiry(
         {
             var list = new ExpiringMaps(Silo);
             var (listed, next) = await list.ReadAsync(stopping);
-            // 0.4 lists no map, so those whose names are known are watched in any case.
+            // The list lacks the maps that 0.4 has stored, so those whose names are known are watched in any case.
             foreach (var map in own.Select(map => map.Name).Append("kv").Select(name => new ExpiringMap(name)).Concat(listed))
                 _maps[map.Name] = map;
             foreach (var name in _maps.Keys)

@@ -14,9 +14,7 @@ internal static class ControlHandlers
         handlers.On(ScheduleOperations.List, async (_, silo) =>
             await Schedules(silo).ListAsync(silo.Ended) is [_, ..] schedules
                 ? schedules
-                : throw ProblemException.NotFound(
-                    $"The cluster has no schedules: no silo has called AddSchedule. {FeatureSilos.NotOfEarlier}"
-                )
+                : throw ProblemException.NotFound("The cluster has no schedules: no silo has called AddSchedule.")
         );
         handlers.On(ScheduleOperations.Run, async (asked, silo) =>
             await Schedules(silo).RunAsync(asked.Name, silo.Ended) ? null : Unknown(asked, ", or too many of its occurrences wait")

@@ -23,7 +23,7 @@ internal sealed class OperatorPort(IServiceProvider services, OperationPipeline 
             if (request.Headers[OperatorClient.Header] is not [{ Length: > 0 } name])
                 throw ProblemException.Malformed($"The header {OperatorClient.Header} must name the operator, as in ada@laptop.");
             var path = PathOf(context);
-            OperatorDialect.Translate(request, path);
+            OperatorDialect.Translate(request.Headers, path);
             var (operation, values) = Route(request.Method, path is ["kv", ""] ? ["kv"] : path);
             using var share = _bodies.Open();
             context.Features.Set(share);

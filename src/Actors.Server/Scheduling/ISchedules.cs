@@ -29,8 +29,7 @@ public interface ISchedules
     /// <param name="planned">The occurrence; null for the oldest that runs, or else the oldest that waits.</param>
     /// <param name="cancellationToken">Ends the call.</param>
     /// <returns>False if there is no such occurrence, or if it has another result.</returns>
-    Task<bool> CancelAsync(string name, DateTimeOffset? planned = null, CancellationToken cancellationToken = default) =>
-        throw new NotSupportedException($"{GetType().Name} cannot cancel occurrences.");
+    Task<bool> CancelAsync(string name, DateTimeOffset? planned = null, CancellationToken cancellationToken = default);
 
     /// <summary>Has no further occurrence begin until <see cref="ResumeAsync"/>. Those that are due meanwhile are left out. One that is
     /// open goes on, with all its attempts.</summary>

@@ -1,5 +1,4 @@
 using Actors.Operations;
-using Actors.Protocol.Node.Identity;
 using Actors.Streaming.Queues;
 
 namespace Actors.Streaming.Agents;
@@ -45,9 +44,6 @@ internal sealed class EventErasure(
         }
         if (await log.Tail.FindLastAsync(needed, cancellationToken).ConfigureAwait(false) is not { } expired)
             return needed > last ? null : WhyKept(recorded, behind);
-        // After a trim, a reader of 0.8 skips a whole window, with the undelivered events in it.
-        if (log.Format < FormatRange.V16)
-            return Kept($"The last {QueueLog.Window:N0} slots of a queue stay until format {FormatRange.V16} begins. Finish the upgrade.");
         // From this slot on, each repetition of the trimmed entries is expired, so no reader has to recognise it.
         var safe = expired + 1 + QueueLog.Window;
         await log.Tail.PadAsync(safe, cancellationToken).ConfigureAwait(false);

@@ -9,8 +9,8 @@ using Actors.Streaming.Queues;
 namespace Actors.Streaming.Failures;
 
 /// <summary>Which subscriber did not take events, and why.</summary>
-/// <remarks>It stands behind the events of a failure, where 0.4 does not look: Orleans' serializer stops at their end. Its last byte is
-/// none with which they can end.</remarks>
+/// <remarks>It stands behind the events of a failure: Orleans' serializer stops at their end. Its last byte is none with
+/// which they can end.</remarks>
 /// <param name="Subscriber">Null if it is not known.</param>
 /// <param name="Exception">As <see cref="TextOf"/> writes it; null if there was none.</param>
 internal sealed record FailureCause(GrainId? Subscriber, string? Exception)
@@ -21,7 +21,7 @@ internal sealed record FailureCause(GrainId? Subscriber, string? Exception)
         SubscriberBytesMax = 400,
         EndBytes = 3;
 
-    /// <summary>For the lengths, and for greater numbers if 0.4 sends the events again and records them anew.</summary>
+    /// <summary>For the lengths, and for greater numbers if the events are sent again and recorded anew.</summary>
     private const int SpareBytes = 32;
 
     /// <summary>The classes and messages of an exception and its causes, in one line.</summary>

@@ -163,7 +163,7 @@ internal sealed class FailureLog(
     private async Task<long> FindNeededAsync(long next)
     {
         var oldest = await _index.LookAsync(static left => left.Oldest, default).ConfigureAwait(false);
-        // 0.4 finds the first slot that is kept only to so many.
+        // With this margin, a reader that is a little behind meets no trimmed slot.
         return Math.Min(next, oldest is { } first ? log.Positions.SlotOf(first) : next) - TrimEvery;
     }
 

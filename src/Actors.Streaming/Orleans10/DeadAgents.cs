@@ -34,8 +34,8 @@ internal sealed partial class DeadAgents(
             }
             catch (Exception exception) when (!ended.IsCancellationRequested)
             {
-                // Both end by themselves: an outage, and an upgrade before the format of lists.
-                LogFailed(exception is RegisterException or NotSupportedException ? LogLevel.Debug : LogLevel.Warning, exception);
+                // An outage ends by itself.
+                LogFailed(exception is RegisterException ? LogLevel.Debug : LogLevel.Warning, exception);
             }
         }
     }

@@ -4,8 +4,8 @@ using Orleans.Metadata;
 
 namespace Actors.Streaming.Orleans10;
 
-/// <summary>A silo of 0.5 neither makes nor reads declarations. It has its providers in its manifest, with the grain that appends events,
-/// and looks for those of the others there.</summary>
+/// <summary>Names a silo's providers in its manifest, with the grain that appends events. The others see the manifest even if the silo's
+/// declaration does not reach them.</summary>
 /// <param name="provider">A provider of this silo.</param>
 internal sealed class ProviderProperties(string provider) : IGrainPropertiesProvider
 {

@@ -8,28 +8,23 @@ namespace Actors.Streaming.Orleans10;
 
 /// <summary>
 /// Says which silo delivers a queue: the next one on the ring that has the provider for the same service. A silo is passed over if another
-/// one reaches more subscribers. A silo of 0.5 takes its part of the ring of all silos with the provider, whatever the others do, and
-/// nothing else.
+/// one reaches more subscribers. A silo whose declaration is missing keeps its part, because it delivers those queues anyway.
 /// </summary>
 internal sealed class QueueOwners
 {
-    private readonly SiloRing _all,
-        _able;
+    private readonly SiloRing _ring;
 
     public QueueOwners(IReadOnlyList<RunningSilo> silos, string serviceId, string provider, ConsistentRingOptions options)
     {
         var peers = silos.Where(silo => silo.Find(serviceId, FeatureKinds.Streams, provider) is not null).ToList();
         var used = peers.SelectMany(static silo => silo.Declaration!.Classes.Values).ToHashSet();
         var reaches = peers.ConvertAll(silo => ReachOf(silo, provider, used).ToHashSet());
-        _all = new(silos.Where(silo => ProviderProperties.Has(silo, provider)), options);
-        _able = new(peers.Where((_, place) => !reaches.Exists(reaches[place].IsProperSubsetOf)), options);
+        var silent = silos.Where(silo => silo.Declaration is null && ProviderProperties.Has(silo, provider));
+        _ring = new(peers.Where((_, place) => !reaches.Exists(reaches[place].IsProperSubsetOf)).Concat(silent), options);
     }
 
     /// <summary>Null if no silo can take it.</summary>
-    public SiloAddress? OwnerOf(QueueId queue) =>
-        (
-            _all.OwnerOf(queue.GetUniformHashCode()) is { Declaration: null } earlier ? earlier : _able.OwnerOf(queue.GetUniformHashCode())
-        )?.Address;
+    public SiloAddress? OwnerOf(QueueId queue) => _ring.OwnerOf(queue.GetUniformHashCode())?.Address;
 
     /// <summary>What a silo must have itself to find and call subscribers. Their classes are no part of it, unless they bring code that
     /// finds their grains.</summary>

@@ -6,7 +6,7 @@ namespace Actors.Streaming.Queues;
 
 /// <summary>Hands the <see cref="LastEvents"/> of a queue to its next agent, in a log of which only the last slot counts. They are saved
 /// seldom: the next agent reads the rest from the slots that a queue keeps to recognise repeated entries.</summary>
-/// <param name="slots">Where they are saved. An agent of 0.4 does not know this log.</param>
+/// <param name="slots">Where they are saved.</param>
 /// <param name="queue">The events.</param>
 /// <param name="serializer">Reads the events.</param>
 internal sealed class LastEventsLog(LogSlots slots, QueueLog queue, Serializer serializer)

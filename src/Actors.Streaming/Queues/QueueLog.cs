@@ -50,9 +50,6 @@ internal sealed class QueueLog : IAsyncDisposable
 
     public QueueTail Tail { get; }
 
-    /// <inheritdoc cref="LogSlots.Format"/>
-    public int Format => _slots.Format;
-
     /// <summary>The positions of its slots. Known once <see cref="NextAsync"/> has answered.</summary>
     public QueuePositions Positions => _positions ?? throw new InvalidOperationException($"Queue '{Name}' is not open yet.");
 

@@ -13,8 +13,7 @@ internal sealed record QueueProgress(Guid Agent, long Delivered, long Kept, IRea
 
     public static readonly QueueProgress None = new(Guid.Empty, 0, 0, []);
 
-    /// <summary>The subscriptions that lack events before <see cref="Begin"/>, as <see cref="Lag.Encode"/> writes them. An agent of 0.4
-    /// ignores and drops this member and those below, and begins at <see cref="Delivered"/>.</summary>
+    /// <summary>The subscriptions that lack events before <see cref="Begin"/>, as <see cref="Lag.Encode"/> writes them.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public byte[]? Replays { get; init; }
 

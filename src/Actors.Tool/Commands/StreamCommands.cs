@@ -106,8 +106,7 @@ internal static class StreamCommands
             var all = one is { } given
                 ? [given]
                 : from failure in await cluster.AskAsync(node => node.GetStreamFailuresAsync(of, cancellationToken), cancellationToken)
-                // A node of an earlier build lists those of all providers.
-                where failure.Provider == of && (only is null || failure.Stream == only)
+                where only is null || failure.Stream == only
                 select failure.Id;
             var (count, refusal) = (0, (string?)null);
             // Another operator may have sent or removed one of them meanwhile: the others still wait.

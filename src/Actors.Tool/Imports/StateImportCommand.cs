@@ -194,7 +194,7 @@ internal static class StateImportCommand
             import.Unchanged,
             import.Unchecked,
             import.Active,
-            // Programs for 0.6 expect all states here that may have been cleared.
+            // All states that may have been cleared.
             Cleared = import.Cleared.Count + import.Uncertain.Count,
             Uncertain = import.Uncertain.Count,
             Advice = import.UncertainLeft > 0 ? UncertainAdvice : null,

@@ -13,7 +13,7 @@ internal static class FormatCommands
         var hold = new ToolCommand(
             "hold",
             "Keep the cluster in its format, so that rollback to the earlier release stays possible, until 'format begin'. The hold "
-                + "outlasts restarts. It needs one node with 0.6 or later. Exit code 1 if the cluster refuses.",
+                + "outlasts restarts. Exit code 1 if the cluster refuses.",
             $"{program.Prefix}format hold {program.Elsewhere}"
         );
         var despiteClients = new Option<bool>("--despite-clients")

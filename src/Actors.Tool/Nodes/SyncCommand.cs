@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Actors.Operations;
-using Actors.Protocol.Node.Identity;
 
 namespace Actors.Tool;
 
@@ -19,10 +18,8 @@ internal static class SyncCommand
             HelpName = "DURATION",
             CustomParser = result => Parsers.Duration(result),
         };
-        var ifSupported = new Option<bool>("--if-supported")
-        {
-            Description = $"Succeed at once if the cluster has not reached format {FormatRange.V15}, as during an upgrade from 0.6.",
-        };
+        // The chart of 0.9 passes it.
+        var ifSupported = new Option<bool>("--if-supported") { Description = "Has no effect: every cluster repairs its replicas." };
         var command = new ToolCommand(
             "sync",
             "Wait until every write that was confirmed before this command has all its replicas. Run it between the steps of a rolling "
@@ -43,17 +40,6 @@ internal static class SyncCommand
             var status = new SyncStatus();
             try
             {
-                // A node without a quorum may not know the cluster's format.
-                if (
-                    parsed.GetValue(ifSupported)
-                    && await cluster.AskAsync(node => node.GetStatusAsync(either.Token), either.Token)
-                        is { Decides: true, Format: < FormatRange.V15 and var format }
-                )
-                    return Answer.Line(
-                        ExitCode.Done,
-                        new { InSync = false },
-                        $"skipped: A cluster in format {format} repairs no replicas."
-                    );
                 await ProgressLine.ShowAsync(runner.Terminal.ErrorConsole, !runner.AsJson(parsed), Comparing, show =>
                     WaitAsync(
                         cluster,

@@ -24,37 +24,36 @@ public sealed class DateFormatTests : IDisposable
     [Theory, MemberData(nameof(Settings))]
     public async Task A_text_in_a_state_without_ids_stays_a_text(string setting)
     {
-        var silos = SilosOf(setting);
-        await ExchangeAsync<List<object>>([Text], silos);
+        var silo = _silos.Build(SetupOf(setting));
+        await ExchangeAsync<List<object>>([Text], silo);
         await ExchangeAsync<List<object[]>>(
             [
                 [Day, Text, "13/04/2026", 5],
             ],
-            silos
+            silo
         );
-        await ExchangeAsync<List<object>>([Text, new Dictionary<string, object> { ["a"] = Text, ["b"] = Day }], silos);
-        await ExchangeAsync<(object, object)>((Text, Day), silos);
-        await ExchangeAsync(ImmutableDictionary<string, object>.Empty.Add("a", Text), silos);
+        await ExchangeAsync<List<object>>([Text, new Dictionary<string, object> { ["a"] = Text, ["b"] = Day }], silo);
+        await ExchangeAsync<(object, object)>((Text, Day), silo);
+        await ExchangeAsync(ImmutableDictionary<string, object>.Empty.Add("a", Text), silo);
         Assert.Empty(_silos.Warnings);
     }
 
     [Theory, MemberData(nameof(Settings))]
-    public async Task Earlier_releases_read_keys_and_untyped_times(string setting)
+    public async Task Keys_and_untyped_times_read_back(string setting)
     {
-        var silos = SilosOf(setting);
-        IGrainStorage[] with06 = [.. silos, _silos.Release06(SetupOf(setting))];
-        await ExchangeAsync(Hold(new Dictionary<DateTime, int> { [Day] = 1 }), with06);
-        await ExchangeAsync(Hold(new Dictionary<DateTimeOffset, int> { [new(Day)] = 1 }), with06);
-        await ExchangeAsync(Hold(new Dictionary<DateOnly, int> { [DateOnly.FromDateTime(Day)] = 1 }), with06);
-        await ExchangeAsync(Hold<object>(Day), with06);
-        await ExchangeAsync(Hold(new Due(Day)), with06);
-        await ExchangeAsync(Hold<object>(Text), silos);
-        await ExchangeAsync(Hold(new JObject { ["time"] = Day, ["text"] = Text }), silos);
+        var silo = _silos.Build(SetupOf(setting));
+        await ExchangeAsync(Hold(new Dictionary<DateTime, int> { [Day] = 1 }), silo);
+        await ExchangeAsync(Hold(new Dictionary<DateTimeOffset, int> { [new(Day)] = 1 }), silo);
+        await ExchangeAsync(Hold(new Dictionary<DateOnly, int> { [DateOnly.FromDateTime(Day)] = 1 }), silo);
+        await ExchangeAsync(Hold<object>(Day), silo);
+        await ExchangeAsync(Hold(new Due(Day)), silo);
+        await ExchangeAsync(Hold<object>(Text), silo);
+        await ExchangeAsync(Hold(new JObject { ["time"] = Day, ["text"] = Text }), silo);
         Assert.Empty(_silos.Warnings);
     }
 
     [Fact]
-    public async Task The_chosen_form_stays_if_each_release_reads_it()
+    public async Task The_chosen_form_stays_if_it_reads_back()
     {
         await WriteAsync(_silos.Build(SetupOf("no ids", "yyyy-MM-dd")), Hold(new Dictionary<DateTime, DateTime> { [Day] = Day }));
         Assert.Equal("""{"Value":{"2026-04-03":"2026-04-03"}}""", _silos.Stored());
@@ -103,9 +102,6 @@ public sealed class DateFormatTests : IDisposable
                     SerializerChangeTests.Settings.GetValueOrDefault(setting)?.Invoke(options.JsonSerializerSettings);
                 })
         );
-
-    private IGrainStorage[] SilosOf(string setting) =>
-        [_silos.Build(SetupOf(setting)), _silos.Release08(SetupOf(setting)), _silos.Release07(SetupOf(setting))];
 
     [JsonConverter(typeof(DueConverter))]
     private sealed record Due(DateTime At);

@@ -40,15 +40,11 @@ public sealed class FSharpStateTests(StateReleases releases) : IClassFixture<Sta
     }
 
     [Fact]
-    public void Release_06_reads_a_map_and_has_stored_the_offset()
-    {
-        var map = MapOf("a", 1);
-        Assert.Equal(map, releases.Of06.Deserialize<FSharpMap<string, int>>(releases.Writer.Serialize(map)));
+    public void Release_06_has_stored_the_offset() =>
         Assert.Equal(
             Moment.Offset,
             releases.Reader.Deserialize<FSharpOption<DateTimeOffset>>(releases.Of06.Serialize(Some(Moment)))!.Value.Offset
         );
-    }
 
     [Fact]
     public void A_union_with_private_cases_is_refused() =>
@@ -72,7 +68,6 @@ public sealed class FSharpStateTests(StateReleases releases) : IClassFixture<Sta
                 return;
             var earlier = releases.Of06.Serialize(Hold(value));
             var right = Facts.Of(releases.Of06.Deserialize<Holder<T>>(earlier)).Intersect(facts).ToList();
-            Assert.Empty(right.Except(Facts.Of(releases.Of06.Deserialize<Holder<T>>(json))));
             Assert.Empty(right.Except(Facts.Of(releases.Reader.Deserialize<Holder<T>>(earlier))));
         };
 

@@ -3,12 +3,9 @@ using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using Actors.GrainState.Storage;
-using Actors.Protocol.Node.Identity;
 using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
 using Microsoft.Extensions.AI;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.FSharp.Collections;
 using Orleans.Storage;
 using Vogen;
 using static Actors.GrainState.Tests.OddStates;
@@ -106,7 +103,7 @@ public sealed class LibraryTypeTests : IDisposable
     }
 
     [Fact]
-    public async Task States_open_when_the_line_comes_and_goes_and_release_06_refuses_the_new_form()
+    public async Task States_open_when_the_line_comes_and_goes()
     {
         var (plain, handing, line) = (_silos.Present(), WithLine("SystemTextJsonTypes", typeof(Line)), new Line("a", 1));
         foreach (var (writer, reader) in new[] { (plain, handing), (handing, plain) })
@@ -114,33 +111,6 @@ public sealed class LibraryTypeTests : IDisposable
             await WriteAsync(writer, Hold(line));
             Assert.Equal(line, (await ReadAsync<Holder<Line>>(reader)).Value);
         }
-        await Assert.ThrowsAsync<InvalidDataException>(() => ReadAsync<Holder<Line>>(_silos.Release06()));
-    }
-
-    [Fact]
-    public async Task What_release_06_cannot_read_waits_for_its_format()
-    {
-        var registers = new WrappedRegisters(new MemoryRegisters()) { Format = FormatRange.V14 };
-        var silo = _silos.Build(
-            services => services.AddSingleton<IRegisters>(registers),
-            o => o.SystemTextJsonTypes.Add(typeof(OrderNumber))
-        );
-        Func<Task>[] writes =
-        [
-            () => WriteAsync(silo, Hold(OrderNumber.From(1)), "id"),
-            () => WriteAsync(silo, Hold(ByteString.CopyFrom(1)), "bytes"),
-            () => WriteAsync(silo, Hold(new FSharpMap<(int, int), int>([new((1, 2), 3)])), "map"),
-        ];
-        await WriteAsync(silo, Hold(1));
-        foreach (var write in writes)
-            Assert.Contains(
-                "Member 'Value' needs format 15",
-                (await Assert.ThrowsAsync<ArgumentException>(write)).Message,
-                StringComparison.Ordinal
-            );
-        registers.Format = FormatRange.V15;
-        foreach (var write in writes)
-            await write();
     }
 
     public void Dispose() => _silos.Dispose();

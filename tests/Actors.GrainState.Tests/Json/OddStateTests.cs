@@ -20,9 +20,6 @@ public sealed class OddStateTests(StateReleases releases) : IClassFixture<StateR
     }
 
     [Theory, MemberData(nameof(States))]
-    public void A_silo_of_04_reads_it_no_worse_than_its_own(string state) => All[state].IsNoWorseFor04(releases);
-
-    [Theory, MemberData(nameof(States))]
     public void What_03_and_04_have_stored_opens(string state) => All[state].OpensFromEarlier(releases);
 
     [Theory, MemberData(nameof(States))]

@@ -10,7 +10,7 @@ using static Actors.GrainState.Tests.StateSilos;
 
 namespace Actors.GrainState.Tests;
 
-/// <summary>An upgrade and a rollback of an unchanged application, whose serializer settings, classes and values are drawn from a seed.
+/// <summary>An upgrade of an unchanged application, whose serializer settings, classes and values are drawn from a seed.
 /// The variable <c>STATE_ZOO_SETUPS</c> asks for more seeds.</summary>
 public sealed class ReleasedStateTests
 {
@@ -91,9 +91,6 @@ public sealed class ReleasedStateTests
                         Require("upgrade", release, present, version is "0.8" ? FormOf(release) : null);
                     Require("write", present, present, FormOf(present));
                     Require("write without a form", present, present);
-                    // With most settings, 0.6 has only Json.NET, and so 0.7 has changed what it reads.
-                    if (version is not "0.6")
-                        Require("rollback", present, release);
 
                     void Require(string step, IGrainStorageSerializer writer, IGrainStorageSerializer reader, int? recorded = null)
                     {

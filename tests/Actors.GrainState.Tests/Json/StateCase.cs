@@ -51,9 +51,6 @@ internal abstract record StateCase
 {
     public abstract void ReadsBackEqual(StateReleases releases);
 
-    /// <summary>Each fact that release 0.4 gets right from its own JSON, it gets right from the present one.</summary>
-    public abstract void IsNoWorseFor04(StateReleases releases);
-
     /// <summary>What an earlier release opens of its own JSON, the present one opens; and equal, if that release does.</summary>
     public abstract void OpensFromEarlier(StateReleases releases);
 
@@ -74,18 +71,6 @@ internal sealed record StateCase<T>(T State, bool IsWholeIn04, bool Ends04 = fal
         Assert.Null(EditedJson.ProblemOf(json));
         RequireAll(before, Facts.Of(releases.Reader.Deserialize<T>(json)), json);
         Assert.Equal(before, Facts.Of(State));
-    }
-
-    public override void IsNoWorseFor04(StateReleases releases)
-    {
-        if (Write(releases.Of04) is not { } own || RightIn(releases.Of04, own) is not { } right)
-            return;
-        // It makes null of an item that it loses, which may be right by chance.
-        right.RemoveAll(fact => fact.EndsWith("] = null", StringComparison.Ordinal));
-        var json = releases.Writer.Serialize(State);
-        var failure = Record.Exception(() => releases.Of04.Deserialize<T>(json));
-        Assert.True(failure is null, $"{typeof(T)}\n{failure?.Message}\n{json}\nIts own:\n{own}");
-        RequireAll(right, Facts.Of(releases.Of04.Deserialize<T>(json)), json);
     }
 
     public override void OpensFromEarlier(StateReleases releases)

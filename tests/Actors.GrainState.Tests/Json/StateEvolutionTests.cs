@@ -102,16 +102,6 @@ public sealed class StateEvolutionTests(StateReleases releases) : IClassFixture<
     }
 
     [Fact]
-    public void A_silo_of_04_reads_an_immutable_dictionary_with_a_reserved_key()
-    {
-        var state = Hold(ImmutableSortedDictionary<string, int>.Empty.Add("$ref", 1).Add("a", 2));
-        Assert.Equal(
-            2,
-            releases.Of04.Deserialize<Holder<ImmutableSortedDictionary<string, int>>>(releases.Writer.Serialize(state))!.Value!.Count
-        );
-    }
-
-    [Fact]
     public void What_only_Json_NET_takes_for_JSON_stays_readable()
     {
         var state = new ConvertedStates.Scripted { At = DateTime.UnixEpoch.AddDays(1) };

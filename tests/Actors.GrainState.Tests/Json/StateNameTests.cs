@@ -7,9 +7,9 @@ public sealed class StateNameTests : IDisposable
 {
     private readonly StateSilos _silos = new();
 
-    /// <summary>A silo of the released build reads with Orleans' own serializer, and does so beside new silos during an upgrade.</summary>
+    /// <summary>Release 0.3 has Orleans' own serializer.</summary>
     [Fact]
-    public async Task A_plain_class_is_a_state_and_a_released_silo_reads_it()
+    public async Task A_plain_class_is_a_state_and_the_serializer_of_Orleans_reads_it()
     {
         var (writer, reader, released) = (_silos.Present(), _silos.Present(), _silos.Release03());
         var line = new Line("book", 1);

@@ -145,8 +145,7 @@ public sealed class StateRefusalTests : IDisposable
     {
         string[] texts = ["HTTP://Example.com:80/a%20b/../c%41?q=%26#top", "https://example.com", "a b/c"];
         await WriteAsync(_silo, Hold(texts.ToDictionary(text => new Uri(text, UriKind.RelativeOrAbsolute), text => text)));
-        foreach (var silo in new[] { _silo, _silos.Release04() })
-            Assert.Equal(texts, (await ReadAsync<Holder<Dictionary<Uri, string>>>(silo)).Value!.Keys.Select(key => key.OriginalString));
+        Assert.Equal(texts, (await ReadAsync<Holder<Dictionary<Uri, string>>>(_silo)).Value!.Keys.Select(key => key.OriginalString));
         Assert.Empty(_silos.Warnings);
 
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Only there is this path no address.");

@@ -65,9 +65,6 @@ internal sealed class StateSilos : IDisposable
 
     public IGrainStorage Release07(Action<IServiceCollection> add) => Released(add, Serializer07);
 
-    /// <summary>Its versions record no form.</summary>
-    public IGrainStorage Release08(Action<IServiceCollection> add) => Released(add, Serializer08);
-
     /// <summary>The serializer that release 0.6 chooses among these services, from the assembly of the release.</summary>
     public static IGrainStorageSerializer Serializer06(IServiceProvider services)
     {
@@ -87,7 +84,7 @@ internal sealed class StateSilos : IDisposable
     /// <summary>The same for the present release.</summary>
     public static IGrainStorageSerializer PresentOf(IServiceProvider services)
     {
-        var setup = new StateSetup("Default", new Dictionary<string, Type>(), [], int.MaxValue, () => false);
+        var setup = new StateSetup("Default", new Dictionary<string, Type>(), [], int.MaxValue);
         var serializers = new StateSerializers(setup, SettingsOf(services), NullLogger.Instance);
         var shared = services.GetRequiredService<IGrainStorageSerializer>();
         return shared is JsonGrainStorageSerializer ? serializers.Json() : serializers.Around(shared);

@@ -22,7 +22,6 @@ public sealed class StateZooTests(StateReleases releases) : IClassFixture<StateR
                 // for metadata, with whatever follows it.
                 if (type.ToString().Contains("SharedInitializer") || Facts.Of(value).Exists(fact => fact.EndsWith(".key = String $id")))
                     continue;
-                state.IsNoWorseFor04(releases);
                 state.OpensFromEarlier(releases);
                 await state.MovesAsync(releases);
             }

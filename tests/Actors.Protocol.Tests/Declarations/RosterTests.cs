@@ -28,7 +28,7 @@ public sealed class RosterTests
     [InlineData("n1 Default=none; g1 cart Default=2; g1 gone", 2)]
     [InlineData("g1 cart Default=30; g2 cart Default=2; g1 gone; g2 gone", 30)]
     [InlineData("g1 cart Default=30; g1 gone; g2 cart Default=2", 2)]
-    // A silo of 0.5 may have any rule.
+    // A stored guest of 0.5 may have had any rule.
     [InlineData("n1 cart Default=2; g1 cart #0.5", null)]
     [InlineData("n1 Default=2; g1 cart #0.5", null)]
     [InlineData("n1 cart Default=2; g1 other #0.5", 2)]

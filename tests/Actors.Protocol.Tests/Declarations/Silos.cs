@@ -21,7 +21,7 @@ internal static class Silos
             [.. words.Select(FeatureOf).OfType<Feature>()]
         );
         if (Marked('#') == "0.5")
-            declaration = SiloDeclaration.OfEarlier(declaration.Classes);
+            declaration = declaration with { Format = 0, ServiceId = "", Features = [] };
         return new(new(name, $"{name}:1@{start}"), name[0] == 'n', declaration, Marked('-'));
 
         string? Marked(char mark) => Array.Find(words, word => word[0] == mark)?[1..];

@@ -1,9 +1,7 @@
 using Actors.Infrastructure;
 using Actors.Operations;
-using Actors.Protocol.Declarations;
 using Actors.Server.Census;
 using Actors.Server.Clustering;
-using Actors.Server.Declarations;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
 using Actors.Server.Sweeps;
@@ -104,18 +102,11 @@ public sealed class DeploymentTests : IAsyncDisposable
     }
 
     [Fact(Timeout = Hang.AfterMs)]
-    public async Task The_default_size_limit_differs_from_a_lowered_one_but_not_from_that_of_release_0_8()
+    public async Task The_default_size_limit_differs_from_a_lowered_one()
     {
         await StartAsync(_ => { });
         await _nodes.StartGuestAsync("web", silo => silo.AddWriteOnceGrainStorageAsDefault(options => options.StateBytesMax = 4096));
         await ListedAsync("silos-differ", "storage 'Default': StateBytesMax is lowered", "True on web");
-
-        var own = Get<OwnDeclaration>().Value;
-        var earlier = own with { Features = [.. own.Features.Select(AsOfEarlier)] };
-        Assert.Empty(Difference.Among([(new("n1", "1"), own), (new("n2", "2"), earlier)]));
-
-        static Feature AsOfEarlier(Feature feature) =>
-            feature.Kind == FeatureKinds.Storage ? Feature.Of(feature.Kind, feature.Name, ("StateBytesMax", 1024 * 1024)) : feature;
     }
 
     [Fact(Timeout = Hang.AfterMs)]

@@ -181,13 +181,8 @@ public sealed class ErasureTests : IAsyncDisposable
     [Fact]
     public async Task It_is_no_success_while_names_cannot_be_purged()
     {
-        await _nodes.StartInFormatAsync(FormatRange.V3);
-        await ChangeAsync("ada", "a-secret");
-        await ChangeAsync("ada", null);
+        await _nodes.StartAsync((silo, name) => silo.UseWriteOnce(options => _nodes.Fill(options, name)));
         using var node = new OperatorClient(OperatedNodes.CallerOf(_nodes.Nodes["n2"]));
-        await SaysAsync("need format 10");
-
-        await _nodes.UpgradeAsync();
         await _nodes.StartGuestAsync("wrapped", silo =>
             silo.Services.AddSingleton<IRegisters>(services => new WrappedRegisters(services.GetRequiredService<SiloRegisters>().Registers))
         );
@@ -198,12 +193,9 @@ public sealed class ErasureTests : IAsyncDisposable
         );
         await ChangeAsync("bo", "a-secret");
         await ChangeAsync("bo", null);
-        await SaysAsync("on wrapped");
-
-        Task SaysAsync(string why) =>
-            Eventually.IsAsync($"it says '{why}'", async () =>
-                (await node.CompactAsync(_ => { }, Token)).SweepProblem?.Contains(why, StringComparison.Ordinal) == true
-            );
+        await Eventually.IsAsync("it names the wrapper", async () =>
+            (await node.CompactAsync(_ => { }, Token)).SweepProblem?.Contains("on wrapped", StringComparison.Ordinal) == true
+        );
     }
 
     private IGrainStorage Storage => _nodes.Services("n1").GetRequiredService<IGrainStorage>();

@@ -26,7 +26,7 @@ public sealed class ApplicationFiguresTests
         await nodes.StartAsync((silo, node) => Watch(silo.UseWriteOnce(o => nodes.Fill(o, node)), node));
         await Task.WhenAll(
             nodes.StartGuestAsync("g1", silo => Watch(silo, "g1")),
-            nodes.StartGuestAsync("old", silo => Watch(silo, "old").Services.AddSingleton<IGrainInterfacePropertiesProvider, Earlier>())
+            nodes.StartGuestAsync("old", silo => Watch(silo, "old").Services.AddSingleton<IGrainInterfacePropertiesProvider, Unmarked>())
         );
         await UntilAsync("n1", silos => silos.Count == 5);
         await UntilAsync("g1", silos => silos.Count == 5);
@@ -159,8 +159,8 @@ public sealed class ApplicationFiguresTests
         Assert.Equal((late, late), ticks.Counts);
     }
 
-    /// <summary>A silo of 0.8 has no mark for the service.</summary>
-    private sealed class Earlier : IGrainInterfacePropertiesProvider
+    /// <summary>A silo without registers has no mark for the service.</summary>
+    private sealed class Unmarked : IGrainInterfacePropertiesProvider
     {
         public void Populate(Type interfaceType, GrainInterfaceType grainInterfaceType, Dictionary<string, string> properties)
         {

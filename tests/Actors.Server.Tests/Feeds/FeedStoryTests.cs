@@ -1,5 +1,4 @@
 using Actors.Operations;
-using Actors.Protocol.Node.Identity;
 using Actors.Server.Clustering;
 using Actors.Server.Feeds;
 using Actors.Server.Hosting;
@@ -18,19 +17,14 @@ public sealed class FeedStoryTests
     private static CancellationToken End => TestContext.Current.CancellationToken;
 
     [Fact(Explicit = true, Timeout = Hang.AfterMs)]
-    public async Task On_guests_a_feed_waits_for_its_format_and_outlives_nodes_leaders_and_its_code()
+    public async Task On_guests_a_feed_outlives_nodes_leaders_and_its_code()
     {
         await using var nodes = new NodeSet();
-        await nodes.StartInFormatAsync(FormatRange.V10);
+        await nodes.StartAsync((silo, name) => silo.UseWriteOnce(options => nodes.Fill(options, name)));
         await nodes.StartGuestAsync("web", silo => _mirror.AddTo(silo));
         var node = nodes.Services("n1");
         var feeds = node.GetRequiredService<IStateFeeds>();
         await _mirror.SetAsync(node, "a", 1);
-        await Eventually.IsAsync("it says why it waits", async () =>
-            await feeds.ListAsync(End) is [{ Phase: FeedPhase.Waiting, Detail: { } why }] && why.Contains("format 10")
-        );
-        await Assert.ThrowsAsync<InvalidOperationException>(() => feeds.PauseAsync(_mirror.Name, End));
-        await nodes.UpgradeAsync();
         await _mirror.HasAsync(node, "a=1");
 
         await nodes.StopAsync("n3");

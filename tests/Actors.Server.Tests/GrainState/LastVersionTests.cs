@@ -1,5 +1,4 @@
 using Actors.Infrastructure;
-using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
@@ -12,22 +11,17 @@ public sealed class LastVersionTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact(Explicit = true, Timeout = Hang.AfterMs)]
-    public async Task From_its_format_on_the_acceptors_tell_the_last_version_and_a_deactivation_trims_the_others()
+    public async Task The_acceptors_tell_the_last_version_and_a_deactivation_trims_the_others()
     {
         await using var nodes = new NodeSet();
-        await nodes.StartInFormatAsync(FormatRange.V3);
+        await nodes.StartAsync((silo, name) => silo.UseWriteOnce(options => nodes.Fill(options, name)));
         var cart = nodes.Services("n1").GetRequiredService<IGrainFactory>().GetGrain<ICartGrain>("last");
         var log = new SlotKey($"grains/Default/state/{Uri.EscapeDataString(cart.GetGrainId().ToString())}", 0);
         var hosts = nodes.Nodes.Keys.Select(node => nodes.Services(node).GetRequiredService<RegisterHost>()).ToList();
         for (var items = 1; items <= 3; items++)
             Assert.Equal(items, await cart.AddAsync(1));
         await cart.DeactivateAsync();
-        // A node that is skipped for a moment misses a version or a trim, so only some of them must have it.
-        var guesses = await Task.WhenAll(hosts.Select(host => ((ILogRegisters)host).ReadLastAsync(log, Token)));
-        Assert.All(guesses, guess => Assert.Equal(OutcomeKind.Unknown, guess.Kind));
-        Assert.Equal((2, 0), (guesses.Max(guess => guess.Slot), hosts.Max(host => host.FloorOf(log))));
 
-        await nodes.UpgradeAsync();
         await nodes.StartGuestAsync("guest");
         foreach (var silo in new[] { "n2", "guest" })
         {

@@ -1,6 +1,5 @@
 using Actors.GrainState.Versions;
 using Actors.Infrastructure;
-using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -8,15 +7,14 @@ namespace Actors.Server.Tests;
 
 public sealed class NodeDownWritesTests
 {
-    /// <summary>Without an owner, two nodes decide only in a classic round. The writers begin in the format before.</summary>
+    /// <summary>Without an owner, two nodes decide only in a classic round.</summary>
     [Fact(Timeout = Hang.AfterMs)]
     public async Task Further_writes_need_no_classic_round_on_a_node_or_a_guest_also_through_a_wrapper()
     {
         await using var nodes = new NodeSet();
-        await nodes.StartInFormatAsync(FormatRange.V3);
+        await nodes.StartAsync((silo, name) => silo.UseWriteOnce(options => nodes.Fill(options, name)));
         await nodes.StartGuestAsync("guest");
         var writers = await Task.WhenAll(BeginAsync("n1"), BeginAsync("guest"));
-        await nodes.UpgradeAsync();
         await nodes.KillAsync("n3");
         foreach (var (silo, registers, position) in writers)
         {

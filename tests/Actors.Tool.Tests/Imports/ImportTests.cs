@@ -252,15 +252,10 @@ public sealed class ImportTests : DataTests
         Assert.Equal(value, Data.TextOf("cart/k2999"));
     }
 
-    [Theory, InlineData(true, 1, 600, 10), InlineData(true, 800_000, 4, 4), InlineData(false, 1, 600, 1201)]
-    public async Task States_travel_in_bounded_batches_unless_the_node_is_of_an_earlier_release(
-        bool hasBatches,
-        int bytes,
-        int count,
-        int requests
-    )
+    [Theory, InlineData(1, 600, 10), InlineData(800_000, 4, 4)]
+    public async Task States_travel_in_bounded_batches(int bytes, int count, int requests)
     {
-        var (node, value) = (new CountingNode(Data, hasBatches), new string('x', bytes));
+        var (node, value) = (new CountingNode(Data), new string('x', bytes));
         Tool.Nodes = [node];
         var lines = Enumerable.Range(0, count).Select(at => $$"""{"grain":"cart/k{{at}}","state":"cart","value":"{{value}}"}""");
         await ImportAsync(0, string.Join('\n', lines));
@@ -271,7 +266,7 @@ public sealed class ImportTests : DataTests
     public async Task A_second_batch_leaves_before_the_first_is_answered_and_none_follows_a_refusal()
     {
         var (first, sent) = (new TaskCompletionSource(), 0);
-        Tool.Nodes = [new CountingNode(Data, hasBatches: true) { BeforeWrite = () => ++sent == 1 ? first.Task : RefuseFirstAsync() }];
+        Tool.Nodes = [new CountingNode(Data) { BeforeWrite = () => ++sent == 1 ? first.Task : RefuseFirstAsync() }];
         var lines = Enumerable.Range(0, 600).Select(at => $$"""{"grain":"cart/k{{at}}","state":"cart","value":1}""");
         await ImportAsync(1, string.Join('\n', lines), "", "Not you.").WaitAsync(Hang.OfWait, TestContext.Current.CancellationToken);
         Assert.Equal((2, 128), (sent, Data.Writes));
@@ -328,7 +323,7 @@ public sealed class ImportTests : DataTests
         return ExpectAsync(exitCode, $"state import{options}", errors);
     }
 
-    private sealed class CountingNode(FakeData data, bool hasBatches) : OperationTarget
+    private sealed class CountingNode(FakeData data) : OperationTarget
     {
         private int _requests;
 
@@ -341,12 +336,7 @@ public sealed class ImportTests : DataTests
             Interlocked.Increment(ref _requests);
             if (call.Operation.IsAudited)
                 await BeforeWrite();
-            return call.Request switch
-            {
-                DataOperations.Edit edit => await ChangeAsync(edit),
-                DataOperations.Batch batch when hasBatches => await Task.WhenAll(batch.ToImports().Select(ChangeAsync)),
-                _ => throw new RefusedException("No such route.") { IsNotFound = true },
-            };
+            return await Task.WhenAll(((DataOperations.Batch)call.Request).ToImports().Select(ChangeAsync));
 
             Task<StateChangeResult> ChangeAsync(DataOperations.Edit edit) =>
                 data.ChangeStateAsync(edit.ToChange(isDryRun: !call.Operation.IsAudited), call.Ended);

@@ -1,6 +1,5 @@
 using Actors.Operations;
 using Actors.Protocol.Node;
-using Actors.Protocol.Node.Identity;
 using Actors.Server.Clustering;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -326,7 +325,7 @@ public sealed class RevertTests : DataTests, IClassFixture<RealDataTests.Applica
     {
         await SetAsync("a=1");
         var good = await BackUpAsync();
-        await RewriteAsync(header => header with { Format = FormatRange.V10 });
+        await RewriteAsync(header => header with { Format = 10 });
         await SetAsync("a=");
         await SetAsync("a=2");
 
@@ -414,7 +413,6 @@ public sealed class RevertTests : DataTests, IClassFixture<RealDataTests.Applica
     private async Task<DateTimeOffset> BackUpAsync(IClusterOperator? cluster = null)
     {
         cluster ??= Operator;
-        await Eventually.IsAsync("the format has risen", async () => (await cluster.GetStatusAsync(End)).Format >= FormatRange.V14);
         return (await cluster.BackUpToFileAsync(Path.Combine(Backups, $"backup-{DateTime.UtcNow.Ticks}"), null, End)).TakenAt;
     }
 

@@ -139,7 +139,7 @@ public abstract class RegisterContract(Door door) : Contract(door)
     public async Task Who_waits_is_told_the_decision_when_it_is_made()
     {
         var key = Answers.NewKey();
-        var waits = Enumerable.Range(0, 6).Select(_ => GetAsync(key, Door.IsOperatorPort ? "wait=30" : "respond-async, wait=30")).ToArray();
+        var waits = Enumerable.Range(0, 6).Select(_ => GetAsync(key, "respond-async, wait=30")).ToArray();
         Assert.All(waits, wait => Assert.False(wait.IsCompleted));
         (await Client.PutAsync(key, "value")).Dispose();
         foreach (var answer in await Task.WhenAll(waits))
@@ -162,7 +162,6 @@ public abstract class RegisterContract(Door door) : Contract(door)
     [Fact]
     public async Task Nobody_waits_longer_than_a_minute()
     {
-        Door.SkipAtOperatorPort("refuses a longer wait");
         var key = Answers.NewKey();
         (await Client.PutAsync(key, "value")).Dispose();
         using var answer = await GetAsync(key, "wait=99999999999");
@@ -176,8 +175,6 @@ public abstract class RegisterContract(Door door) : Contract(door)
     [InlineData("wait=soon")]
     public async Task A_wait_is_a_number_of_seconds(string prefer)
     {
-        if (prefer == "wait")
-            Door.SkipAtOperatorPort("ignores it");
         using var answer = await GetAsync(Answers.NewKey(), prefer);
         await answer.RequireProblemAsync(HttpStatusCode.BadRequest, Door.Malformed("malformed-preference"));
     }

@@ -1,20 +1,13 @@
 using Actors.Runtime;
-using Actors.Server.Declarations;
 using Microsoft.Extensions.Logging;
-using Orleans.Core.Internal;
 
 namespace Actors.Server.Data;
 
 /// <summary>Ends the activations of a grain whose state was changed behind its back, wherever they are. This silo needs no class.</summary>
 /// <remarks>It sends one message to each silo with the class. A directory would not know of stateless workers or duplicates.</remarks>
-internal sealed partial class ActiveGrains(
-    DataServices services,
-    IGrainFactory grains,
-    [OwnClock] TimeProvider time,
-    ILogger<ActiveGrains> logger
-)
+internal sealed partial class ActiveGrains(DataServices services, [OwnClock] TimeProvider time, ILogger<ActiveGrains> logger)
 {
-    /// <summary>A silo may have died. On one of 0.5, the grain may be busy, or be the caller itself.</summary>
+    /// <summary>A silo may have died.</summary>
     private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(2);
 
     private static readonly TimeSpan EndPause = TimeSpan.FromMilliseconds(50),
@@ -27,7 +20,7 @@ internal sealed partial class ActiveGrains(
     {
         try
         {
-            return await AskAsync(id.ToString()).WaitForAnswerAsync(AnswerTimeout, time);
+            return (await AskHostsAsync([id.ToString()]).WaitForAnswerAsync(AnswerTimeout, time)).Any(wasActive => wasActive[0]);
         }
         catch (Exception exception)
         {
@@ -63,12 +56,7 @@ internal sealed partial class ActiveGrains(
     {
         try
         {
-            var hosts = (await services.HostsOfAsync(alike[0], AnswerTimeout / 2, CancellationToken.None)).ConvertAll(
-                services.OfSameRelease
-            );
-            var answers = hosts.Contains(null)
-                ? [await Task.WhenAll(alike.Select(grain => DeactivateAsync(GrainId.Parse(grain))))]
-                : await Task.WhenAll(hosts.Select(silo => silo!.DeactivateEachAsync(alike))).WaitForAnswerAsync(AnswerTimeout, time);
+            var answers = await AskHostsAsync(alike).WaitForAnswerAsync(AnswerTimeout, time);
             return alike.Where((_, at) => answers.Any(wereActive => wereActive[at]));
         }
         catch (Exception exception)
@@ -78,27 +66,14 @@ internal sealed partial class ActiveGrains(
         }
     }
 
-    private async Task<bool> AskAsync(string grain)
+    /// <returns>For each silo with the class, which of the grains were active there.</returns>
+    private async Task<bool[][]> AskHostsAsync(string[] alike)
     {
-        var hosts = await services.HostsOfAsync(grain, AnswerTimeout / 2, CancellationToken.None);
-        var asked = hosts.Select(services.Of).OfType<IDataService>().Select(silo => silo.DeactivateAsync(grain));
-        var wasActive = (await Task.WhenAll(asked)).Contains(true);
-        if (!wasActive && hosts.Find(silo => silo.HasAnswered && services.Of(silo) is null) is { Manifest: { } earlier })
-            wasActive = await AskOrleansAsync(GrainTypes.ReadingsOf(grain).First(id => earlier.HasClass($"{id.Type}")));
+        var hosts = await services.HostsOfAsync(alike[0], AnswerTimeout / 2, CancellationToken.None);
+        var answers = await Task.WhenAll(hosts.Select(services.Of).OfType<IDataService>().Select(silo => silo.DeactivateEachAsync(alike)));
         return hosts.Find(silo => !silo.HasAnswered) is { } silent
             ? throw new TimeoutException($"Silo '{silent.Name}' does not answer ({silent.SilentBecause}).")
-            : wasActive;
-    }
-
-    /// <summary>For silos without an <see cref="IDataService"/>. Of a stateless worker, it reaches one copy at most.</summary>
-    private async Task<bool> AskOrleansAsync(GrainId id)
-    {
-        var grain = grains.GetGrain(id);
-        // The call below would activate a grain that is idle.
-        if (await grains.GetGrain<IManagementGrain>(0).GetGrainActivationCount((GrainReference)grain) == 0)
-            return false;
-        await grain.AsReference<IGrainManagementExtension>().DeactivateOnIdle();
-        return true;
+            : answers;
     }
 
     [LoggerMessage(

@@ -9,34 +9,19 @@ using Orleans.Timers;
 
 namespace Actors.Server.Data;
 
-/// <summary>Changes what an application has stored, on one silo. The string key is the silo's name; it may be a guest.</summary>
+/// <summary>Removes reminders on one silo. The string key is the silo's name; it may be a guest.</summary>
 [Alias("actors.data")]
 internal interface IDataGrain : IGrainWithStringKey
 {
-    /// <summary>What <see cref="IDataService.ChangeAsync"/> does, between this release and 0.5.</summary>
-    [Alias("change")]
-    Task<StateChangeResult> ChangeAsync(StateChange change);
-
     /// <inheritdoc cref="Operations.ILiveData.RemoveReminderAsync"/>
     [Alias("remove-reminder")]
     Task<bool> RemoveReminderAsync(GrainId grain, string name);
-
-    /// <summary><see cref="Protocol.Declarations.SiloDeclaration.PurgeTerms"/>, between this release and 0.5.</summary>
-    [Alias("purge-terms")]
-    Task<(bool Allows, string[] Moving)> GetPurgeTermsAsync();
 }
 
 /// <inheritdoc cref="IDataGrain"/>
-[NodePlacement, GrainDirectory(NoGrainDirectory.Name), Immovable, Reentrant, GrainType(Type)]
+[NodePlacement, GrainDirectory(NoGrainDirectory.Name), Immovable, Reentrant, GrainType("actors.data")]
 internal sealed class DataGrain : Grain, IDataGrain
 {
-    public const string Type = "actors.data";
-
-    public Task<StateChangeResult> ChangeAsync(StateChange change) => ServiceProvider.GetRequiredService<StateEditor>().ChangeAsync(change);
-
-    public Task<(bool Allows, string[] Moving)> GetPurgeTermsAsync() =>
-        Task.FromResult(ServiceProvider.GetRequiredService<OwnDeclaration>().Value.PurgeTerms());
-
     /// <summary>Orleans' registry also stops the timer, which a change of the table would leave for minutes. Only a grain may call
     /// it.</summary>
     public async Task<bool> RemoveReminderAsync(GrainId grain, string name)

@@ -24,16 +24,13 @@ internal interface IDataService : IGrainService
     /// <summary>Ends the activations of a grain on this silo: they finish their calls, and begin no other.</summary>
     /// <param name="grain">Its id, as it is stored.</param>
     /// <returns>Whether there was one.</returns>
+    /// <remarks>Silos of 0.9 call it.</remarks>
     [Alias("deactivate")]
     Task<bool> DeactivateAsync(string grain);
 
     /// <summary>Does the same as <see cref="DeactivateAsync"/> for many grains.</summary>
     [Alias("deactivate-each")]
     Task<bool[]> DeactivateEachAsync(string[] grains);
-
-    /// <summary>The same for callers of 0.6 and 0.7.</summary>
-    [Alias("deactivate-all")]
-    Task DeactivateAllAsync(string[] grains);
 
     /// <summary><see cref="RunningClasses.Own"/> as JSON.</summary>
     [Alias("list-classes")]
@@ -91,8 +88,6 @@ internal sealed class DataService(GrainId id, Silo silo, ILoggerFactory loggers,
 
     public Task<bool[]> DeactivateEachAsync(string[] grains) => Task.WhenAll(grains.Select(DeactivateAsync));
 
-    public Task DeactivateAllAsync(string[] grains) => DeactivateEachAsync(grains);
-
     public Task<byte[]> ListClassesAsync() =>
         Task.FromResult(
             JsonSerializer.SerializeToUtf8Bytes(services.GetRequiredService<RunningClasses>().Own, OperatorJson.Default.GrainClassArray)
@@ -148,11 +143,8 @@ internal sealed class DataServices(
     IClusterManifestProvider manifests
 )
 {
-    /// <summary>Null if the silo runs 0.5, or has no registers.</summary>
+    /// <summary>Null if the silo has not answered, or has no registers.</summary>
     public IDataService? Of(RunningSilo silo) => silo.Declaration?.Find(FeatureKinds.Registers) is null ? null : service.At(silo.Address);
-
-    /// <summary>Null also if the silo runs another release, whose service may lack a method.</summary>
-    public IDataService? OfSameRelease(RunningSilo silo) => silo.Declaration?.Release == silos.Own.Release ? Of(silo) : null;
 
     /// <summary>The active silos with the class. One that has not answered may have it.</summary>
     /// <param name="grain">The id of a grain, as it is stored.</param>

@@ -121,8 +121,8 @@ internal sealed class MissingClasses(
         }
         catch (Exception exception)
         {
-            // An outage and an upgrade have problems of their own.
-            if (exception is not (RegisterException or NotSupportedException or OperationCanceledException))
+            // An outage has a problem of its own.
+            if (exception is not (RegisterException or OperationCanceledException))
                 count = count with { Failure = ExceptionDispatchInfo.Capture(exception) };
         }
         var keptFor = KeptForDurations * (count.Types == _last.Types ? TimeSpan.Zero : time.GetElapsedTime(began));

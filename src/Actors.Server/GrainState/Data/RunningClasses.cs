@@ -38,7 +38,7 @@ internal sealed class RunningClasses(
         var found = Own.ToDictionary(each => each.Type);
         foreach (var silo in await silos.AllAsync(AnswerTimeout, cancellationToken))
         {
-            if (others.OfSameRelease(silo) is not { } service || silo.Declaration!.Classes.Keys.All(found.ContainsKey))
+            if (others.Of(silo) is not { } service || silo.Declaration!.Classes.Keys.All(found.ContainsKey))
                 continue;
             var reply = await NodeCalls.AskAsync(silo.Name, _ => service.ListClassesAsync(), AnswerTimeout, time, cancellationToken);
             foreach (var each in reply.Value is { } json ? JsonSerializer.Deserialize(json, OperatorJson.Default.GrainClassArray)! : [])

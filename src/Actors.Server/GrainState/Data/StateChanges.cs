@@ -13,8 +13,7 @@ internal sealed class StateChanges(
     DataServices others,
     RosterStore roster,
     GrainLogs logs,
-    ActiveGrains active,
-    IGrainFactory grains
+    ActiveGrains active
 )
 {
     private const string OpenTransaction =
@@ -48,11 +47,7 @@ internal sealed class StateChanges(
             return await here.ChangeAsync(change).WaitAsync(cancellationToken);
         if (await FindEditorAsync(change.Id, cancellationToken) is not { } silo)
             return await MakeWithoutClassAsync(change, cancellationToken).WaitAsync(cancellationToken);
-        if (others.Of(silo) is { } service)
-            return await silo.AskAsync(() => service.ChangeAsync(change), cancellationToken);
-        return silo.Manifest!.HasClass(DataGrain.Type)
-            ? await silo.AskAsync(() => grains.GetGrain<IDataGrain>(silo.Name).ChangeAsync(change), cancellationToken)
-            : StateEditor.Refuse(change, "Only silos of an earlier release have the class of its grain. Upgrade one of them.");
+        return await silo.AskAsync(() => others.Of(silo)!.ChangeAsync(change), cancellationToken);
     }
 
     /// <inheritdoc cref="Operations.ILiveData.RevertAsync"/>
@@ -138,8 +133,7 @@ internal sealed class StateChanges(
     private async Task<RunningSilo?> FindEditorAsync(GrainStateId id, CancellationToken cancellationToken)
     {
         var hosts = await others.HostsOfAsync(id.Grain.ToString(), AnswerTimeout, cancellationToken);
-        // A silo of 0.5 does not tell its storages.
-        if ((hosts.Find(HasStorage) ?? hosts.Find(silo => silo is { HasAnswered: true, Declaration: null })) is { } host)
+        if (hosts.Find(HasStorage) is { } host)
             return host;
         // Only a silo with the class knows whether the storage has MoveFrom.
         if (hosts.Find(silo => !silo.HasAnswered) is { } silent)

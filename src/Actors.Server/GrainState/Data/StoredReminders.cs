@@ -55,7 +55,7 @@ internal sealed class StoredReminders(
     }
 
     public static NotSupportedException NoTable() =>
-        new($"The cluster keeps no reminders in the registers: no silo has called UseWriteOnceReminders. {FeatureSilos.NotOfEarlier}");
+        new("The cluster keeps no reminders in the registers: no silo has called UseWriteOnceReminders.");
 
     /// <inheritdoc cref="IDataService.MoveReminderAsync"/>
     public Task<bool> MoveAsync(RunningSilo keeper, ReminderStatus reminder, string target, bool overwrites) =>

@@ -39,12 +39,12 @@ internal sealed class StoredSubscriptions(StateListing states, DataServices othe
     public async Task<bool> RemoveAsync(ErasureOperations.Subscriber asked, CancellationToken cancellationToken) =>
         await FindEditorAsync(asked.Storage, cancellationToken) is { } silo
             ? await silo.AskAsync(() => others.Of(silo)!.UnsubscribeAsync(asked.Stream, asked.Storage, asked.Grain), cancellationToken)
-            : throw new RefusedException($"No silo of this release with streams and the storage '{asked.Storage}' answers. Start one.");
+            : throw new RefusedException($"No silo with streams and the storage '{asked.Storage}' answers. Start one.");
 
     private async Task<RunningSilo?> FindEditorAsync(string storage, CancellationToken cancellationToken) =>
         await silos.ChooseAsync(
             from silo in await others.HostsOfAsync(Prefix, AnswerTimeout, cancellationToken)
-            where others.OfSameRelease(silo) is not null && silo.Declaration!.FindStorage(storage) is not null
+            where others.Of(silo) is not null && silo.Declaration!.FindStorage(storage) is not null
             select silo,
             cancellationToken
         );

@@ -1,7 +1,6 @@
 using System.Text;
 using Actors.Infrastructure;
 using Actors.Protocol.Node;
-using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 
@@ -38,7 +37,7 @@ internal sealed class UsageSamples(ILogRegisters registers, CancellationToken ca
             return null;
         _pages += pages;
         // A small share of the store keeps its single sample, so that the answer is quick with hundreds of groups.
-        var splits = registers.Format >= FormatRange.V15 && pages >= Math.Max(PartsMax, _pages / PartsMax);
+        var splits = pages >= Math.Max(PartsMax, _pages / PartsMax);
         foreach (var sample in splits ? await ReadPartsAsync(prefix, after) : [first])
             add(sample.Registers, Math.Max(1, WeightOf(sample)));
         return RangeRequest.Past(prefix);

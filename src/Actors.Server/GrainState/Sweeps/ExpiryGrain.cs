@@ -13,15 +13,6 @@ internal interface IExpiryGrain : IGrainWithStringKey
     /// <summary>The silo's time, and the number of nodes in the cluster; 0 if the silo is none of them.</summary>
     [Alias("time")]
     Task<(DateTimeOffset Now, int Nodes)> ReadClockAsync();
-
-    /// <summary>What a silo of 0.5 asks instead. It would clear the states of all silos by its own setting, so it is told of so many nodes
-    /// that it never hears a majority.</summary>
-    [Alias("clock")]
-    Task<(DateTimeOffset Now, int Nodes)> ReadClockForEarlierAsync();
-
-    /// <summary>A silo of 0.5 leaves a storage to one with an earlier name that says yes, so all do.</summary>
-    [Alias("expires")]
-    Task<bool> ExpiresAsync(string storage);
 }
 
 /// <summary>Reads the clock by which states expire, and schedules of guests are due. A test cannot set that of the whole silo:
@@ -34,8 +25,4 @@ internal sealed class ExpiryGrain(RegisterHost node, TimeOfDay now) : PinnedGrai
 {
     public Task<(DateTimeOffset Now, int Nodes)> ReadClockAsync() =>
         Task.FromResult((now(), RegisterHost.Nodes is var nodes && nodes.Contains(RegisterHost.Name) ? nodes.Count : 0));
-
-    public Task<(DateTimeOffset Now, int Nodes)> ReadClockForEarlierAsync() => Task.FromResult((now(), int.MaxValue));
-
-    public Task<bool> ExpiresAsync(string storage) => Task.FromResult(true);
 }

@@ -26,7 +26,6 @@ internal sealed class ExpiryPass(
 )
 {
     /// <exception cref="RegisterException">Too few nodes answer.</exception>
-    /// <exception cref="NotSupportedException">The cluster has not reached the format of lists.</exception>
     public async Task<PassResult> RunAsync()
     {
         string[] sections = [$"{GrainLogNames.States}{GrainLogNames.Escape(storage)}/", GrainLogNames.HashedStates];

@@ -4,7 +4,6 @@ using Actors.Log;
 using Actors.Protocol.Declarations;
 using Actors.Protocol.Register;
 using Actors.Server.Census;
-using Actors.Server.Data;
 using Actors.Server.Node;
 using Actors.Server.Transport;
 
@@ -16,8 +15,7 @@ namespace Actors.Server.Sweeps;
 /// <param name="members">The rows of the membership.</param>
 /// <param name="census">The silos that count.</param>
 /// <param name="store">Their roster.</param>
-/// <param name="grains">Asks silos of 0.5.</param>
-internal sealed class PurgeConsent(RegisterHost host, LiveNodes members, SiloCensus census, RosterStore store, IGrainFactory grains)
+internal sealed class PurgeConsent(RegisterHost host, LiveNodes members, SiloCensus census, RosterStore store)
 {
     /// <summary>How many names that were too long for a key are read at a time.</summary>
     private const int ReadsMax = 64;
@@ -39,7 +37,7 @@ internal sealed class PurgeConsent(RegisterHost host, LiveNodes members, SiloCen
     /// <exception cref="PurgeWaitsException">A silo allows no purges, or has not said so.</exception>
     public async Task<bool> AllowsAsync(GrainLogs logs, ReminderLogNames table, CancellationToken cancellationToken)
     {
-        await AskRunningAsync(await census.TakeAsync(cancellationToken)).WaitAsync(cancellationToken);
+        RequireConsent(await census.TakeAsync(cancellationToken));
         return await logs.Of(table.Stages).ReadAsync(ReminderStages.Erased).WaitAsync(cancellationToken) is not null;
     }
 
@@ -54,7 +52,8 @@ internal sealed class PurgeConsent(RegisterHost host, LiveNodes members, SiloCen
         if (names.Count == 0)
             return (names, []);
         var silos = await census.TakeAsync(cancellationToken);
-        var moving = await AskRunningAsync(silos).WaitAsync(cancellationToken);
+        RequireConsent(silos);
+        var moving = silos.Running.SelectMany(silo => silo.Declaration?.MovingStorages() ?? []).ToHashSet();
         var mayHaveGuests = await MayHaveGuestsAsync(logs);
         if (moving.Count == 0 && silos.Roster.Moves.Count == 0 && !mayHaveGuests)
             return (names, []);
@@ -93,25 +92,15 @@ internal sealed class PurgeConsent(RegisterHost host, LiveNodes members, SiloCen
         return states;
     }
 
-    /// <summary>The storages that have <c>MoveFrom</c> on a running silo.</summary>
-    private async Task<HashSet<string>> AskRunningAsync(CountedSilos silos)
+    private static void RequireConsent(CountedSilos silos)
     {
         if (silos.Unknown is [_, ..] unknown)
             throw PurgeWaitsException.For([.. unknown]);
-        var asked = silos.Running.Where(silo => silo.IsEarlier || silo.Declaration is not null).ToList();
-        var terms = await Task.WhenAll(
-            asked.Select(silo =>
-                silo.Declaration is { } declared
-                    ? Task.FromResult(declared.PurgeTerms())
-                    : grains.GetGrain<IDataGrain>(silo.Name).GetPurgeTermsAsync()
-            )
-        );
-        if (Array.FindIndex(terms, silo => !silo.Allows) is >= 0 and var wrapped)
+        if (silos.Running.FirstOrDefault(silo => silo.Declaration?.AllowsPurges() == false) is { } wrapped)
             throw new PurgeWaitsException(
-                $"the application's wrapper of {nameof(IRegisters)} on {asked[wrapped].Name}",
+                $"the application's wrapper of {nameof(IRegisters)} on {wrapped.Name}",
                 $"Implement {nameof(ILogRegisters)}.{nameof(ILogRegisters.AllowsPurges)} in the wrapper."
             );
-        return [.. terms.SelectMany(silo => silo.Moving)];
     }
 
     /// <summary>The table of a restored cluster lacks the guests of the old one.</summary>

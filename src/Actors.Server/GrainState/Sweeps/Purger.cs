@@ -2,7 +2,6 @@ using Actors.GrainState.Purges;
 using Actors.GrainState.Versions;
 using Actors.Infrastructure;
 using Actors.Log;
-using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Background;
 using Actors.Server.Hosting;
@@ -59,8 +58,6 @@ internal sealed class Purger(
     {
         List<string> failed = [.. cleared.Where(log => StateRecord.IsState(log.Record)).Select(log => log.Log)];
         List<string> names = [.. failed, .. cleared.Where(log => StateRecord.MayBePurged(log.Record)).Select(log => log.Log)];
-        if (host.Format < FormatRange.V10)
-            return names.Count == 0 ? null : $"The ids of cleared states stay until format {FormatRange.V10} begins: see 'actors status'.";
         string? hindrance = null;
         var (purged, givenUp) = (Purges.Purged, Purges.GivenUp);
         try
@@ -105,9 +102,7 @@ internal sealed class Purger(
 
     private async Task RememberAsync(IReadOnlyCollection<string> erased, CancellationToken cancellationToken)
     {
-        // The format first: a node of 0.6 may purge until the format changes.
-        var canBegin =
-            host.Format >= FormatRange.V15 && (await Purges.RequireNodesAsync(cancellationToken)).Values.All(generation => generation == 0);
+        var canBegin = (await Purges.RequireNodesAsync(cancellationToken)).Values.All(generation => generation == 0);
         await new PurgeFilter(Logs.Of(PurgeList.Log)).AddAsync(erased, canBegin).WaitAsync(cancellationToken);
     }
 

@@ -42,7 +42,6 @@ internal sealed class Sweeper(
     /// background.</summary>
     /// <param name="onLogs">Is told now and then how many logs of states it has passed.</param>
     /// <exception cref="RegisterException">Too few nodes answer.</exception>
-    /// <exception cref="NotSupportedException">The cluster has not reached the format of lists.</exception>
     public async Task<SweepResult> RunAsync(Action<long>? onLogs, CancellationToken cancellationToken)
     {
         var alone = _one.WaitAsync(cancellationToken);

@@ -1,6 +1,3 @@
-using Actors.Infrastructure;
-using Actors.Protocol.Node.Identity;
-using Actors.Protocol.Node.Listing;
 using Actors.Server.Clustering;
 using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
@@ -18,26 +15,18 @@ public sealed class ListHistoryTests
     private static CancellationToken End => TestContext.Current.CancellationToken;
 
     [Fact(Explicit = true)]
-    public async Task Lists_keep_their_promise_from_the_format_before_through_a_kill_an_added_and_a_removed_node()
+    public async Task Lists_keep_their_promise_through_a_kill_an_added_and_a_removed_node()
     {
         await using var nodes = new NodeSet();
-        await nodes.StartAsync(node => Build(nodes, node, node == "n3" ? FormatRange.V3 : FormatRange.Present.Max));
+        await nodes.StartAsync(node => Build(nodes, node));
         await nodes.StartGuestAsync("guest");
         var (guest, cluster) = (nodes.Services("guest"), nodes.Services("n1").GetRequiredService<IClusterOperator>());
         await WriteAsync(guest, "early", new(new()), "1");
-        foreach (var silo in new[] { "n1", "guest" })
-            await Assert.ThrowsAsync<NotSupportedException>(() => ListAsync(nodes.Services(silo)));
         await nodes.StopAsync("n3");
         await WriteAsync(guest, "missed-by-n3", new(new()), "1");
-        // In a later format, the repair would fill the gap at any moment.
-        await nodes.StartAsync("n3", Build(nodes, "n3", FormatRange.V14));
-        await Eventually.IsAsync("all list", () =>
-            Task.FromResult(nodes.Nodes.Keys.All(node => ((ILogRegisters)Host(node)).Format >= FormatRange.V10))
-        );
-
-        Assert.Contains("missed-by-n3 is listed as absent", ProblemOfOwnStore(Host("n3")), StringComparison.Ordinal);
+        await nodes.StartAsync("n3", Build(nodes, "n3"));
+        await Eventually.IsAsync("n3 votes", () => Task.FromResult(Host("n3").Node.NotVotingReason is null));
         Assert.Null(await ListAsync(nodes.Services("n3")));
-        await nodes.UpgradeAsync();
 
         using var end = CancellationTokenSource.CreateLinkedTokenSource(End);
         Task[] load =
@@ -71,9 +60,8 @@ public sealed class ListHistoryTests
         }
     }
 
-    private static IHost Build(NodeSet nodes, string node, int? format = null, string? address = null)
-    {
-        var host = NodeSet.Build(builder =>
+    private static IHost Build(NodeSet nodes, string node, string? address = null) =>
+        NodeSet.Build(builder =>
             builder.UseOrleans(silo =>
                 silo.UseWriteOnce(o =>
                 {
@@ -82,22 +70,6 @@ public sealed class ListHistoryTests
                         (o.Nodes[node], o.Join) = (address, true);
                 })
             )
-        );
-        host.Services.GetRequiredService<MembershipHost>().Formats = new(FormatRange.V3, format ?? FormatRange.Present.Max);
-        host.Services.GetRequiredService<MembershipHost>().Clients.SilenceMax = TimeSpan.Zero;
-        return host;
-    }
-
-    /// <summary>What the checker says of a list from one node's store alone.</summary>
-    private string? ProblemOfOwnStore(RegisterHost host) =>
-        _history.ProblemOf(
-            _history.Now,
-            [
-                .. host
-                    .Node.Range(new(RangeKind.Heads, "log/grains/Default/note/", null, 100))
-                    .Read()
-                    .Registers.Select(row => (row.Key.Value.Split("%2F")[1].Split('/')[0], "1")),
-            ]
         );
 
     private async Task WriteAsync(IServiceProvider silo, string key, GrainState<Wishes> state, string? value)

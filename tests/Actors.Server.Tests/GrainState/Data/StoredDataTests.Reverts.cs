@@ -1,6 +1,5 @@
 using Actors.GrainState.Storage;
 using Actors.Operations;
-using Actors.Protocol.Node.Identity;
 using Actors.Server.Clustering;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -17,7 +16,6 @@ public sealed partial class StoredDataTests
         var (backup, undo) = (Path.Combine(directory.Path, "backup"), Path.Combine(directory.Path, "undo"));
         var (cluster, shoppers) = (shop.Get<IClusterOperator>(silo), Enumerable.Range(0, 12).Select(key => Shopper($"undo-{silo}-{key}")));
         await Task.WhenAll(shoppers.Select(shopper => shopper.SetAsync("good")));
-        await Eventually.IsAsync("the format has risen", async () => (await cluster.GetStatusAsync(End)).Format >= FormatRange.V14);
         var good = (await cluster.BackUpToFileAsync(backup, null, End)).TakenAt;
         await Task.WhenAll(shoppers.Select(shopper => shopper.SetAsync("bad")));
 

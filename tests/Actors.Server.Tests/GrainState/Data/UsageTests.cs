@@ -4,7 +4,6 @@ using Actors.GrainState.Versions;
 using Actors.Infrastructure;
 using Actors.Operations;
 using Actors.Protocol.Node;
-using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 using Actors.Server.Data;
@@ -45,8 +44,8 @@ public sealed class UsageTests
         Assert.InRange(groups.Count, 1000, 1001);
     }
 
-    [Theory, InlineData(FormatRange.V14), InlineData(FormatRange.V15)]
-    public async Task A_large_store_gets_an_estimate_and_then_the_count_that_has_begun_with_it(int format)
+    [Fact]
+    public async Task A_large_store_gets_an_estimate_and_then_the_count_that_has_begun_with_it()
     {
         const int Carts = 30_000;
         using var directory = new TempDirectory();
@@ -56,7 +55,7 @@ public sealed class UsageTests
         store.Reopen();
         // The sample is in the files and in the write buffer.
         store.Write([.. store.ReadPage(null, 6_000_000).Registers.Skip(6000)], durable: false);
-        using var counter = new UsageCounter(new SiloRegisters(new OneStore(store, format), null!), TimeProvider.System);
+        using var counter = new UsageCounter(new SiloRegisters(new OneStore(store), null!), TimeProvider.System);
 
         var usage = await counter.GetAsync(recount: false, End);
 
@@ -116,14 +115,10 @@ public sealed class UsageTests
     private static KeyValuePair<RegisterKey, AcceptorState> Row(RegisterKey key, int bytes) =>
         new(key, AcceptorState.Initial with { Chosen = new(ProposalId.New(), StateRecord.Whole(RandomNumberGenerator.GetBytes(bytes))!) });
 
-    private sealed class OneStore(IRegisterStore store, int format = FormatRange.V15) : ILogRegisters
+    private sealed class OneStore(IRegisterStore store) : ILogRegisters
     {
-        int ILogRegisters.Format => format;
-
         Task<StorePage> ILogRegisters.ReadRangeAsync(RangeRequest request, CancellationToken cancellationToken) =>
-            format < FormatRange.V15 && request is { Kind: RangeKind.Splits } or { Last: not null }
-                ? throw new InvalidDataException("A node of 0.6 cannot read this request.")
-                : Task.FromResult(new StoreRange(store, RangeCodec.Decode(RangeCodec.Encode(request))).Read());
+            Task.FromResult(new StoreRange(store, RangeCodec.Decode(RangeCodec.Encode(request))).Read());
 
         public Task<Outcome> ProposeAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken) => throw Unused();
 

@@ -1,7 +1,6 @@
 using Actors.GrainState.Storage;
 using Actors.GrainState.Versions;
 using Actors.Infrastructure;
-using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Clustering;
 using Actors.Server.Node;
@@ -13,7 +12,7 @@ using Activation = Actors.Server.Tests.SweptCluster.Activation;
 
 namespace Actors.Server.Tests;
 
-/// <summary>The names of cleared states leave the stores of real nodes, which begin in the format before.</summary>
+/// <summary>The names of cleared states leave the stores of real nodes.</summary>
 public sealed class PurgerTests : IAsyncDisposable
 {
     private const string Default = "Default",
@@ -27,9 +26,9 @@ public sealed class PurgerTests : IAsyncDisposable
     public ValueTask DisposeAsync() => _nodes.DisposeAsync();
 
     [Fact(Explicit = true, Timeout = Hang.AfterMs)]
-    public async Task A_name_goes_once_all_nodes_can_purge_unless_a_guest_moves_its_storage()
+    public async Task A_name_goes_unless_a_guest_moves_its_storage()
     {
-        await _nodes.StartInFormatAsync(FormatRange.V3);
+        await StartAsync();
         await _nodes.StartGuestAsync("guest", silo =>
             silo.AddWriteOnceGrainStorage("old").AddWriteOnceGrainStorage(Moving, options => options.MoveFrom = "old")
         );
@@ -37,11 +36,7 @@ public sealed class PurgerTests : IAsyncDisposable
         // As a guest of 0.4 has left it: without the mark of a moving storage.
         var moved = GrainLogNames.Of(new GrainStateId(GrainId.Create("visit", "moved"), "state", Moving));
         await Get<GrainLogs>().Of(moved).DecideAsync(0, new(ProposalId.New(), StateRecord.Cleared));
-        await Assert.ThrowsAsync<NotSupportedException>(() => Get<Sweeper>().RunAsync(onLogs: null, End));
-        Assert.Contains("format", await Get<Purger>().Begin()([Tombstone(ada.Log)], isLast: true, End), StringComparison.Ordinal);
-        Assert.True(IsStored(ada.Log));
 
-        await _nodes.UpgradeAsync();
         await SweepUntilGoneAsync(ada.Log);
         await SweepUntilGoneAsync(bo.Log);
 
@@ -63,7 +58,7 @@ public sealed class PurgerTests : IAsyncDisposable
     [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task With_guests_only_the_names_of_grains_that_a_running_silo_has_go()
     {
-        await _nodes.StartInFormatAsync(FormatRange.V3);
+        await StartAsync();
         await _nodes.StartGuestAsync("guest");
         string[] logs = [LogOf("swept"), LogOf("retired")];
         foreach (var log in logs)
@@ -73,7 +68,6 @@ public sealed class PurgerTests : IAsyncDisposable
             Task.FromResult(_up.TrueForAll(node => _nodes.Services(node).GetRequiredService<LiveNodes>().Find("guest") is null))
         );
 
-        await _nodes.UpgradeAsync();
         await SweepUntilGoneAsync(logs[1]);
 
         await StaysAsync();
@@ -98,7 +92,7 @@ public sealed class PurgerTests : IAsyncDisposable
     [Fact(Timeout = Hang.AfterMs)]
     public async Task Purges_leave_only_their_own_states_in_doubt()
     {
-        await _nodes.StartInFormatAsync(FormatRange.V15);
+        await StartAsync();
         var hashed = new string('x', GrainLogNames.LengthMax);
         await ClearedAsync("n1", hashed);
         await SweepUntilGoneAsync((await ClearedAsync("n1", "ada")).Log);
@@ -108,17 +102,11 @@ public sealed class PurgerTests : IAsyncDisposable
             Assert.Equal((false, true), (await NeverExistedAsync(key), await NeverExistedAsync($"{key}2")));
     }
 
-    [Theory(Explicit = true, Timeout = Hang.AfterMs)]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task A_purge_in_an_earlier_format_leaves_all_states_in_doubt(bool isOfEarlierRelease)
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
+    public async Task A_purge_of_an_earlier_release_leaves_all_states_in_doubt()
     {
-        await _nodes.StartInFormatAsync(FormatRange.V14);
-        if (isOfEarlierRelease)
-            await Get<GrainLogs>().Of(PurgeList.Log).DecideAsync(0, PurgeList.Empty);
-        else
-            await SweepUntilGoneAsync((await ClearedAsync("n1", "ada")).Log);
-        await _nodes.UpgradeAsync();
+        await StartAsync();
+        await Get<GrainLogs>().Of(PurgeList.Log).DecideAsync(0, PurgeList.Empty);
         Assert.False(await NeverExistedAsync("ada"));
 
         await SweepUntilGoneAsync((await ClearedAsync("n1", "bo")).Log);
@@ -129,14 +117,14 @@ public sealed class PurgerTests : IAsyncDisposable
     [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task A_state_that_was_erased_after_a_backup_is_in_doubt_after_the_restore()
     {
-        await _nodes.StartInFormatAsync(FormatRange.V15);
+        await StartAsync();
         await SweepUntilGoneAsync((await ClearedAsync("n1", "bo")).Log);
         using var backup = new MemoryStream();
         await Get<IClusterOperator>().BackUpAsync(backup, cancellationToken: End);
         await ClearedAsync("n1", "ada");
         await Task.WhenAll(_up.Select(_nodes.KillAsync));
         _nodes.Forget();
-        await _nodes.StartInFormatAsync(FormatRange.V15);
+        await StartAsync();
 
         backup.Position = 0;
         await Get<IClusterOperator>().RestoreAsync(backup, null, End);
@@ -144,13 +132,15 @@ public sealed class PurgerTests : IAsyncDisposable
         Assert.False(await NeverExistedAsync("ada"));
     }
 
+    private Task StartAsync() => _nodes.StartAsync((silo, node) => silo.UseWriteOnce(options => _nodes.Fill(options, node)));
+
     private async Task<bool> NeverExistedAsync(string key)
     {
         var id = new GrainStateId(GrainId.Create("visit", key), "state", Default);
         return (await StateReplacement.MakeAsync(Get<GrainLogs>().StateOf(id), new(id, [1], ETag: null, IsDryRun: true))).NeverExisted;
     }
 
-    /// <summary>A wrapper that was written for 0.4 may cache the slots of a life that is over.</summary>
+    /// <summary>A wrapper may cache the slots of a life that is over.</summary>
     private async Task WaitsForWrapperAsync()
     {
         await _nodes.StartGuestAsync("wrapped", silo =>

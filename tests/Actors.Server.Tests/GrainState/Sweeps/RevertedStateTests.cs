@@ -1,5 +1,4 @@
 using Actors.GrainState.Versions;
-using Actors.Protocol.Node.Identity;
 using Actors.Server.Clustering;
 using Actors.Server.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -27,7 +26,6 @@ public sealed class RevertedStateTests
         );
         var services = nodes.Services("n1");
         var cluster = services.GetRequiredService<IClusterOperator>();
-        await Eventually.IsAsync("the format has risen", async () => (await cluster.GetStatusAsync(End)).Format >= FormatRange.V14);
         var good = (await cluster.BackUpToFileAsync(backup, null, End)).TakenAt;
         foreach (var key in (string[])["erased", "kept"])
             await (await ActivateAsync(key)).WriteAsync(key);

@@ -10,7 +10,7 @@ using Orleans.Storage;
 
 namespace Actors.Server.Tests;
 
-/// <summary>Three nodes in the first format, where writers leave up to 16 versions as in 0.4. Each has a clock of its own.</summary>
+/// <summary>Three nodes with <c>AddWriteOnce</c> alone. Each has a clock of its own.</summary>
 public sealed class SweptCluster : IAsyncLifetime
 {
     public const string Kept = "kept",
