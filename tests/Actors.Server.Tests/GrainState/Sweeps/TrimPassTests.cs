@@ -39,8 +39,9 @@ public sealed class TrimPassTests(SweptCluster cluster)
             await cluster.Silos.StartAsync("n3");
         }
 
+        // The same sweep may purge the tombstone.
         await Eventually.IsAsync("the third node has trimmed both", () =>
-            Task.FromResult(cluster.SlotsOf(cart.Log) is [3] && cluster.Get<RegisterHost>("n3").FloorOf(new("missed", 0)) == 1)
+            Task.FromResult(cluster.SlotsOf(cart.Log) is [] or [3] && cluster.Get<RegisterHost>("n3").FloorOf(new("missed", 0)) == 1)
         );
         Assert.Equal([1], cluster.SlotsOf("missed"));
         Assert.Null(await cart.StoredAsync());
