@@ -88,7 +88,7 @@ public sealed record ClusterStatus
     /// <summary>What else may fail. Null from nodes of earlier releases.</summary>
     public ClusterSurvival? Survives { get; init; }
 
-    /// <summary>The latest backup. Null if no voting node knows of one: nodes record backups from format 14 on, and a restored cluster
+    /// <summary>The latest backup. Null if no voting node knows of one: a restored cluster
     /// begins without one.</summary>
     public BackupStatus? LastBackup { get; init; }
 

@@ -20,9 +20,7 @@ internal enum DateOrder
 [Flags]
 internal enum FormattedDates
 {
-    /// <summary>Nowhere.</summary>
     None = 0,
-
     Keys = 1,
 
     /// <summary>In places of <c>object</c>, if Json.NET may have written the state. It stores a time and its text alike.</summary>

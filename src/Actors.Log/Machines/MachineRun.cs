@@ -151,7 +151,7 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
                 run._objecting = run._change.ObjectAsync();
                 if (!host.Options.Trim)
                     await host.Registers.Veto.RenewAsync(run.Now.Slot, cancellationToken).ConfigureAwait(false);
-                // A machine of this library writes nothing while it is only read, so a new cluster still takes a backup.
+                // A machine of this library writes nothing while it is only read, so a new cluster still accepts a restore.
                 if (!host.IsOwn)
                     run.BringVersion();
                 return run;

@@ -96,7 +96,7 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
     /// </summary>
     public IReadOnlyList<Func<TState, TCommand, (TState State, TResult Result)>> LaterRules { get; init; } = [];
 
-    /// <summary>What each machine of this library has instead of <see cref="LaterRules"/>, even if it has none yet. The latest version
+    /// <summary>What each machine of this library has instead of <see cref="LaterRules"/>; it may be empty. The latest version
     /// begins before the first command of this process, with no time for objections. So a version that the previous release lacks needs a
     /// gate on a new format. A silo that cannot follow such a machine is not ready.</summary>
     internal IReadOnlyList<Func<TState, TCommand, (TState State, TResult Result)>>? OwnRules { get; init; }

@@ -25,7 +25,7 @@ internal sealed class BackupMoment(string path, BackupHeader header, ChainLink? 
     /// <summary>Null for a single backup.</summary>
     public BackupChain? Chain { get; init; }
 
-    /// <summary>Null for a single backup from before format 14.</summary>
+    /// <summary>Null for a single backup of release 0.5 or earlier.</summary>
     public Timeline? Timeline
     {
         get => Chain?.Timeline ?? field;

@@ -13,7 +13,7 @@ public sealed class RestoreOptions
     public string? Timeline { get; init; }
 
     /// <summary>Whether the cluster runs no reminder, schedule, singleton, durable job, stream delivery, feed or <c>MoveFrom</c> copy until
-    /// it is promoted. Needs format 15. Default: false.</summary>
+    /// it is promoted. Default: false.</summary>
     public bool Drill { get; init; }
 
     internal MomentChoice ToChoice() =>

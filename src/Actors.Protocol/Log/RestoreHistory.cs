@@ -4,9 +4,9 @@ using Actors.Protocol.Register;
 namespace Actors.Protocol.Log;
 
 /// <summary>
-/// What restores note for the queues of streams, from format 10 on. The token of an event follows from its slot, and a restored queue uses
+/// What restores note for the queues of streams. The token of an event follows from its slot, and a restored queue uses
 /// the slots again that the backup lacks. So each restore has a number from which tokens go on, and notes where each queue ended. These
-/// are registers of their own: a <see cref="RestoreMark"/> is trimmed with its log, and the marks of format 3 have changed no token.
+/// are registers of their own: a <see cref="RestoreMark"/> is trimmed with its log, and the marks of 0.4 have changed no token.
 /// </summary>
 internal static class RestoreHistory
 {

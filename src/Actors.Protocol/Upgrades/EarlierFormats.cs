@@ -6,7 +6,8 @@ internal static class EarlierFormats
     /// <summary>The format of a record that names none.</summary>
     public const int Unnamed = 3;
 
-    /// <summary>Whether a node without the application's registers has been an heir where only these registers move.</summary>
+    /// <summary>Whether the heirs of a configuration include those of the application's registers, also if it does not name that
+    /// store.</summary>
     public static bool AssumesRegisters(int format) => format >= 10;
 
     /// <summary>Whether states record their lineage, and a backup its cluster and timeline.</summary>

@@ -35,7 +35,7 @@ internal sealed partial class ReminderConversion(
     Func<CancellationToken, Task<int>> countEarlier
 ) : IDisposable
 {
-    /// <summary>For each silo before it, a silo waits so long before it helps. So few silos load the machine, and no silo depends on
+    /// <summary>For each silo before it, a silo waits this long before it helps. So few silos load the machine, and no silo depends on
     /// another one.</summary>
     public static readonly TimeSpan TurnTime = TimeSpan.FromSeconds(30);
 

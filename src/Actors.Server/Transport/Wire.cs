@@ -40,7 +40,7 @@ internal static class Wire
     /// <summary>POST, the id of an operator's compaction; answers with how far this node is with it.</summary>
     public const string Compact = "v1/compact";
 
-    /// <summary>POST, a <see cref="RepairCall"/>. From format 15 on.</summary>
+    /// <summary>POST, a <see cref="RepairCall"/>.</summary>
     public const string Repair = "v1/repair";
 
     /// <summary>GET, the description of this node.</summary>

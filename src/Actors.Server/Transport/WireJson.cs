@@ -88,7 +88,7 @@ internal sealed record NotesRequest(NoteCursor After, long Upto);
 /// <param name="After">The key after which the page begins; null for the first.</param>
 /// <param name="Spans">What an increment needs, each one key or the first and the last; null for all keys.</param>
 /// <param name="Whole">The only node that sends values instead of their digests; null if all do.</param>
-/// <param name="IsUndecoded">Whether that node sends an undecoded page, and the other nodes one hash each. From format 15 on.</param>
+/// <param name="IsUndecoded">Whether that node sends an undecoded page, and the other nodes one hash each.</param>
 internal sealed record FrozenPageRequest(
     Guid Backup,
     string? After,

@@ -25,7 +25,8 @@ internal sealed class EarlierNodes(IClusterMembershipService members, IClusterMa
             if (silos.Find(silo => IsEarlier(silo.Manifest)).Name is { } earlier)
                 throw new OrleansConfigurationException(
                     $"Node '{earlier}' runs an earlier release below format {FormatRange.Present.Min}, and cannot work beside this "
-                        + "release. Stop all silos, and start them with this release on the same data directories."
+                        + "release. Stop all silos, and start them with this release on the same data directories. The earlier release "
+                        + "cannot use them afterwards: see docs/earlier-releases.md."
                 );
             if (silos.TrueForAll(silo => silo.Manifest is not null))
                 return;

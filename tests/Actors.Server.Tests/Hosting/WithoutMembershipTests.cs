@@ -7,7 +7,7 @@ using Orleans.Storage;
 
 namespace Actors.Server.Tests;
 
-/// <summary>The features of grain state on nodes with <c>AddWriteOnce</c> alone, which have no membership and no epochs.</summary>
+/// <summary>The features of grain state on nodes with <c>AddWriteOnce</c> alone, which have no membership.</summary>
 public sealed class WithoutMembershipTests
 {
     private readonly LogLines _log = new();

@@ -2,25 +2,11 @@ namespace Actors.Protocol.Node.Identity;
 
 /// <summary>The formats in which a build serves. A format is one number for everything that nodes send and store. Each epoch of a cluster has
 /// one format, which all its nodes and clients write (<see cref="ClusterLayout.Format"/>). A new format begins with a new epoch.</summary>
-/// <param name="Min">The first format. The nodes take a cluster in an earlier format there before they serve.</param>
+/// <param name="Min">The first format. The nodes move an older cluster to this format before they serve.</param>
 /// <param name="Max">The last format. The cluster moves to it as soon as all its nodes and guests read it.</param>
 internal sealed record FormatRange(int Min, int Max)
 {
-    /// <summary>The format in which every cluster is set up.</summary>
-    public const int V3 = 3;
-
-    /// <summary>The format of 0.5, in which no silo of 0.3 or 0.4 takes part any more. Those know none of what it adds, such as lists,
-    /// owners of slots, purges and zones. No release has run in formats 4 to 9.</summary>
-    public const int V10 = 10;
-
-    /// <summary>The format of 0.6, in which no silo of 0.5 takes part any more. It adds declarations of silos, servers, notes of changes,
-    /// lineages of states, incremental backups and feeds. No release has run in formats 11 to 13.</summary>
-    public const int V14 = 14;
-
-    /// <summary>The format of 0.7 and 0.8. Everything that 0.6 cannot read waits for it.</summary>
-    public const int V15 = 15;
-
-    /// <summary>The format of 0.9 and 0.10. It stores each reminder as a row of its own.</summary>
+    /// <summary>The format of 0.9 and 0.10.</summary>
     public const int V16 = 16;
 
     /// <summary>What to do about silos that run in a format before <see cref="Min"/>.</summary>

@@ -16,7 +16,7 @@ internal sealed class FormatWait(MembershipHost node)
         while (node.Configuration is { IsOutdated: true } outdated)
         {
             var heirs = node.Cluster.Reconfiguration.Heirs is [_, ..] names
-                ? $", and the last change of nodes must end first. Start its heirs: {string.Join(", ", names)}"
+                ? $", and the last change of nodes must end first. Start these nodes: {string.Join(", ", names)}"
                 : "";
             waits.Wait(
                 $"waits until the cluster has moved from format {outdated.Format} to {FormatRange.Present.Min}. That needs a majority of "

@@ -3,7 +3,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.Server.Tests;
 
-/// <summary>Nodes with <c>AddWriteOnce</c> alone have no epochs, and list all the same.</summary>
+/// <summary>Nodes with <c>AddWriteOnce</c> alone have no cluster transport, and list all the same.</summary>
 [Collection<HealthyCluster>]
 public sealed class ListWithoutMembershipTests(ClusterFixture fixture)
 {
