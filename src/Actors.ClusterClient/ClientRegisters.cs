@@ -3,7 +3,6 @@ using Actors.ClusterClient.Tls;
 using Actors.Infrastructure;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Admitting;
-using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 using Actors.Runtime;

@@ -1,6 +1,5 @@
 using System.Collections.ObjectModel;
 using System.Text.Json.Serialization;
-using Actors.Infrastructure;
 using Actors.Protocol.Node.Identity;
 
 namespace Actors.Operations;

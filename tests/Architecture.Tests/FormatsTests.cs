@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Actors.Protocol.Node.Identity;
 
 namespace Architecture.Tests;
 

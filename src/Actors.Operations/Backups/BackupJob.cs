@@ -1,6 +1,5 @@
 using Actors.GrainState.Purges;
 using Actors.Protocol.Node;
-using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Storage.RocksDb.Pacing;
 

@@ -1,5 +1,4 @@
 using Actors.GrainState.Versions;
-using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Upgrades;
 
 namespace Actors.Operations;

@@ -2,7 +2,6 @@ using System.Text.Json;
 using Actors.Operations;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Backups;
-using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Clustering;
 using Actors.Server.Transport;

@@ -1,6 +1,5 @@
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Backups;
-using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Transport;
 

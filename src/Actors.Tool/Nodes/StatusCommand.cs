@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Actors.Infrastructure;
 using Actors.Operations;
 using Spectre.Console;
 

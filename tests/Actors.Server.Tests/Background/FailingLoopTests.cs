@@ -1,7 +1,6 @@
 using Actors.Log.KeyValues;
 using Actors.Log.Locks;
 using Actors.Log.Machines;
-using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Hosting;
 using Actors.Server.Node;

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
 using Actors.Operations;
-using Actors.Protocol.Node.Identity;
 using Actors.Server.Clustering;
 using Actors.Server.Hosting;
 using Actors.Server.Node;

@@ -1,4 +1,3 @@
-using Actors.Protocol.Node.Identity;
 using static Actors.Server.Tests.ChangeSteps;
 
 namespace Actors.Server.Tests;

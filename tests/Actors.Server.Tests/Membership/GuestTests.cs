@@ -3,7 +3,6 @@ using System.Net.Sockets;
 using System.Text;
 using Actors.ClusterClient;
 using Actors.ClusterClient.Direct;
-using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Clustering;
 using Actors.Server.Clustering.Hosting;

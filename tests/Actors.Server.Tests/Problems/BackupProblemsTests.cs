@@ -1,5 +1,4 @@
 using Actors.Operations;
-using Actors.Protocol.Node.Identity;
 using Actors.Server.Clustering;
 using Actors.Server.Node;
 using Actors.Server.Transport;

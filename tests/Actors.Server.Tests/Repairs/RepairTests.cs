@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using Actors.GrainState.Versions;
 using Actors.Infrastructure;
 using Actors.Operations;
-using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Runtime;
 using Actors.Server.Clustering;

@@ -1,4 +1,3 @@
-using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 
 namespace Actors.Protocol.Node.Listing;

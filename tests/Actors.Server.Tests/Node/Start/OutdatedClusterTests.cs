@@ -1,6 +1,5 @@
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
-using Actors.Server.Clustering;
 using Actors.Server.Node;
 using Actors.Server.Transport;
 using Microsoft.Extensions.DependencyInjection;
