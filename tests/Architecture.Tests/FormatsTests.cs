@@ -31,7 +31,7 @@ public sealed partial class FormatsTests
 
     /// <summary>The formats of clusters begin with 3. Stores, files and records count their own formats from 1.</summary>
     private static bool NamesEarlierFormat(string line) =>
-        Number().Matches(line).Any(found => int.Parse(found.Groups[1].Value) is >= 3 and var format && format < FormatRange.Present.Min);
+        Number().Matches(line).Any(found => int.Parse(found.Groups[1].Value) is >= 3 and < 16);
 
     [GeneratedRegex(@"(?:[Ff]ormats?\)?:?(?: is)? (?:[<>=!]=? )?|\bV)(\d+)\b")]
     private static partial Regex Number();

@@ -15,7 +15,7 @@ internal sealed class EarlierTable(IRegisters registers) : IAsyncDisposable
         new() { SnapshotDistance = 16, ObjectionTime = TimeSpan.FromMilliseconds(1) }
     )
     {
-        OwnRules = [(3, ReminderMachine.Rules((state, command) => state.ApplyWithTicks(command)))],
+        OwnRules = [ReminderMachine.Rules((state, command) => state.ApplyWithTicks(command))],
     };
 
     /// <summary>A machine with reminders of two types, one of which has a slash. Every second reminder has not ticked.</summary>
