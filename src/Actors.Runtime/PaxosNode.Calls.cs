@@ -1,4 +1,3 @@
-using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Proposing;
 using Actors.Protocol.Register;
 using Actors.Runtime.Tracing;
