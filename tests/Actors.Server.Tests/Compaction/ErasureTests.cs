@@ -149,7 +149,7 @@ public sealed class ErasureTests : IAsyncDisposable
 
         using var end = CancellationTokenSource.CreateLinkedTokenSource(Token);
         var waiting = notes.RunAsync(TimeSpan.FromDays(1), end.Token);
-        await Eventually.IsAsync(() => notes.Doing?.Contains("'actors backup --follow'", StringComparison.Ordinal) == true);
+        await Eventually.IsAsync(() => notes.Doing?.Contains("the follower of a continuous backup", StringComparison.Ordinal) == true);
         await end.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => waiting);
 
