@@ -12,7 +12,7 @@ internal static class ClientName
     /// <summary>A name that no client has had before.</summary>
     public static string New() => $"{Prefix}{Guid.NewGuid():N}:{FormatRange.Present.Max}";
 
-    /// <summary>The latest format that a client reads; 0 if its name does not tell, as before 0.6.</summary>
+    /// <summary>The latest format that a client reads; 0 if its name does not tell.</summary>
     public static int FormatOf(string client) =>
         client.Split(':') is [_, _, var told] && int.TryParse(told, NumberStyles.None, CultureInfo.InvariantCulture, out var format)
             ? format

@@ -45,7 +45,7 @@ internal sealed class FeedTables
                 owner text, plain_version bigint, version_sum numeric)
             """;
 
-    /// <summary>Adds what the tables of release 0.6 lack. That release still writes them afterwards.</summary>
+    /// <summary>Adds what the tables of release 0.6 lack.</summary>
     public string[] Upgrade => [UpgradeMark, .. UpgradeStates];
 
     public string UpgradeMark =>

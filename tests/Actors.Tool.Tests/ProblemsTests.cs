@@ -58,15 +58,6 @@ public sealed class ProblemsTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_node_of_0_4_passes_no_check_and_the_status_has_the_upgrade_steps()
-    {
-        _node.Answers["GET cluster"] = context => context.Response.WriteAsync("""{"decides":true,"format":3,"nodes":[{"name":"n1"}]}""");
-        Assert.Equal(1, await _tool.RunAsync("status", "--check"));
-        Assert.Contains("problems-unknown", _tool.Output, StringComparison.Ordinal);
-        Assert.Contains("Stop all nodes", _tool.Output, StringComparison.Ordinal);
-    }
-
-    [Fact]
     public async Task To_add_a_node_tells_of_a_fragile_layout()
     {
         (_node.Status, _node.Answers["POST cluster/add/n1"]) = (With(Fragile), ClusterNodesTests.Accepted);

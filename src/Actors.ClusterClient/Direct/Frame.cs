@@ -81,7 +81,6 @@ internal enum FrameKind : byte
     /// <summary>Why the node could not answer, as text.</summary>
     Failure,
 
-    /// <summary>Entries of a log for the node to append. Nodes of 0.6 first send an empty body, for
-    /// <see cref="Greeting.Version"/>.</summary>
+    /// <summary>Entries of a log for the node to append.</summary>
     Entries,
 }

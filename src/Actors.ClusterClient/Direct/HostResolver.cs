@@ -43,7 +43,7 @@ internal sealed class HostResolver(TimeProvider time, HostNames? names = null)
     /// <summary>Remembers which node has answered under a name. A refusal does not count, because it may be a stranger's.</summary>
     public void Note(Uri asked, HttpResponseMessage answer)
     {
-        if (asked.HostNameType == UriHostNameType.Dns && answer.IsSuccessStatusCode && NodeIdentity.Of(asked, answer) is { } identity)
+        if (asked.HostNameType == UriHostNameType.Dns && answer.IsSuccessStatusCode && NodeIdentity.Of(answer) is { } identity)
             _identities[new NodeAddress(asked.IdnHost, asked.Port).ToString()] = identity;
     }
 

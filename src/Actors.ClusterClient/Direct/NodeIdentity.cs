@@ -10,13 +10,11 @@ internal static class NodeIdentity
     /// <summary>The id of the node's membership store, in each answer of the cluster transport, even a refusal.</summary>
     public const string Header = "actors-store";
 
-    /// <summary>Nodes of 0.7 send no header. Their identity is empty if a certificate proves the cluster, and otherwise null.</summary>
-    public static string? Of(Uri asked, HttpResponseMessage answer) =>
-        answer.Headers.NonValidated.TryGetValues(Header, out var store) ? store.ToString()
-        : asked.Scheme == Uri.UriSchemeHttps ? ""
-        : null;
+    /// <summary>Null if the answer is no node's.</summary>
+    public static string? Of(HttpResponseMessage answer) =>
+        answer.Headers.NonValidated.TryGetValues(Header, out var store) ? store.ToString() : null;
 
-    /// <summary>Asks for the identity at an address, by a request that has no effect on a node of any release.</summary>
+    /// <summary>Asks for the identity at an address, by a request that has no effect on a node.</summary>
     public static async Task<string?> AskAsync(
         IPEndPoint address,
         ClusterCertificates? certificates,
@@ -39,6 +37,6 @@ internal static class NodeIdentity
         };
         var root = new Uri($"{(certificates is null ? "http" : "https")}://{address}/");
         using var answer = await http.GetAsync(root, HttpCompletionOption.ResponseHeadersRead, cancellationToken).ConfigureAwait(false);
-        return Of(root, answer);
+        return Of(answer);
     }
 }

@@ -8,7 +8,7 @@ namespace Actors.ClusterClient.Relay;
 /// <param name="Number">0 begins the session. The node answers that request as soon as it has found that it can relay.</param>
 /// <param name="Added">Registers that the client now waits for, at most <see cref="KeysMax"/>.</param>
 /// <param name="Dropped">Registers that it no longer waits for, at most as many.</param>
-/// <param name="LatestFormat">The latest format that the client reads; 0 before 0.6.</param>
+/// <param name="LatestFormat">The latest format that the client reads.</param>
 [GenerateSerializer, Immutable, Alias("actors.relay-request")]
 internal sealed record RelayRequest(
     [property: Id(0)] Guid Session,

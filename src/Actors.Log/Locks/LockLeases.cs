@@ -157,9 +157,9 @@ public sealed class LockLeases
         }
     }
 
-    /// <summary>The locks of some kind that are held. Linearizable.</summary>
-    internal async Task<IReadOnlyList<string>> FindHeldAsync(Predicate<string> which, CancellationToken cancellationToken) =>
-        [.. (await _machine.QueryAsync(cancellationToken).ConfigureAwait(false)).Held.Keys.Where(name => which(name))];
+    /// <summary>The locks that are held. Linearizable.</summary>
+    internal async Task<IReadOnlyList<string>> FindHeldAsync(CancellationToken cancellationToken) =>
+        [.. (await _machine.QueryAsync(cancellationToken).ConfigureAwait(false)).Held.Keys];
 
     /// <summary>The locks of some kind that are held now and were granted before a given token.</summary>
     internal async Task<IReadOnlyList<string>> FindEarlierAsync(Predicate<string> which, long token, CancellationToken cancellationToken) =>

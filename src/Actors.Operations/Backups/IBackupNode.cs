@@ -24,7 +24,7 @@ internal interface IBackupNode
     Task<byte[]?> ReadBackupAsync(Guid backup, string? after, CancellationToken cancellationToken);
 
     /// <summary>Tells the node that the backup is whole and stored: the cluster counts it, and drops it. Nothing happens if the node has
-    /// dropped the backup, or runs 0.4.</summary>
+    /// dropped the backup.</summary>
     /// <inheritdoc cref="BeginBackupAsync" path="/exception"/>
     Task EndBackupAsync(Guid backup, CancellationToken cancellationToken);
 

@@ -134,13 +134,8 @@ internal sealed class ClusterBackups(NodeRequests requests, BackupNode own, Time
         var (held, problems) = await requests.AskAsync(nodes ?? layout.Nodes, Wire.Hold, hold, timeout, cancellationToken);
         // At this moment all of them are paused. A node that is still paused when it is released has been paused all the time.
         var (sources, late) = await requests.AskAsync(held.Keys, Wire.Release, Encode(id), NodeRequests.AnswerMax, cancellationToken);
-        var stores = sources.Keys.ToDictionary(
-            node => node,
-            node => request is null && held[node] is [] ? new(null, 0) : WireJson.Read(held[node], WireJson.Default.StorePlace)
-        );
-        var clocks = stores
-            .Where(store => store.Value.Clock is not null)
-            .ToDictionary(store => store.Key, store => store.Value.Clock!.Value);
+        var stores = sources.Keys.ToDictionary(node => node, node => WireJson.Read(held[node], WireJson.Default.StorePlace));
+        var clocks = stores.ToDictionary(store => store.Key, store => store.Value.Clock ?? now);
         clocks.TryAdd(requests.Node, now);
         return (new(id, layout, clocks, stores, request), [.. problems, .. late]);
     }

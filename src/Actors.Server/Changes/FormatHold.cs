@@ -9,7 +9,6 @@ namespace Actors.Server.Changes;
 
 /// <summary>Whether the cluster may leave its format. Each format has a log of <see cref="FormatOrder"/>s, of which the last one counts.
 /// Operators append to it, and so does a node before it proposes the next format: so no format begins after a confirmed hold.</summary>
-/// <remarks>The order is not part of the configuration, because a node of 0.5 would drop it with its next change.</remarks>
 /// <param name="reconfiguration">The configuration that this node is in.</param>
 /// <param name="registers">The registers of the clustering; throws while the node does not run.</param>
 internal sealed class FormatHold(Reconfiguration reconfiguration, Func<RetryingRegisters> registers)

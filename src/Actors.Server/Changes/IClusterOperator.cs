@@ -189,7 +189,7 @@ public interface IClusterOperator
     /// <summary>
     /// Keeps the cluster in its present format until <see cref="BeginFormatAsync"/>, so that the way back to the earlier release stays
     /// open after an upgrade. The hold is durable, and <see cref="ClusterStatus.FormatHeld"/> shows it. It may be set before an upgrade or
-    /// in the middle of one, as soon as one node runs 0.6 or later. A repeated call changes nothing.
+    /// in the middle of one. A repeated call changes nothing.
     /// </summary>
     /// <param name="cancellationToken">Ends the call; what it has proposed may be decided all the same.</param>
     /// <returns>Why the format is not held; null if it is.</returns>

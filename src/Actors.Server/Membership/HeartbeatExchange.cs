@@ -32,8 +32,7 @@ internal sealed class HeartbeatExchange(
     }
 
     /// <param name="heartbeats">Takes the heartbeats.</param>
-    /// <param name="told">The message of another node. Earlier versions do not tell the time of their clock: it is taken to be
-    /// equal to this node's.</param>
+    /// <param name="told">The message of another node, with the time of its clock.</param>
     /// <param name="now">The clock of this node.</param>
     /// <exception cref="JsonException">The message is something else.</exception>
     public static void Note(Heartbeats heartbeats, byte[] told, DateTimeOffset now)

@@ -11,19 +11,17 @@ using Actors.Protocol.Register;
 using Actors.Runtime;
 using Actors.Runtime.Tracing;
 using Actors.Server.Transport;
-using Microsoft.Extensions.Logging;
 
 namespace Actors.Server.Node;
 
 /// <summary>Answers the proposers of other nodes, guests and clients with the acceptors of the application's registers. Their requests
 /// come as grain calls or over direct connections.</summary>
 /// <remarks>The grains only forward to this class: in a grain, each continuation would wait for the grain's turn.</remarks>
-internal sealed partial class AcceptorEndpoint(
+internal sealed class AcceptorEndpoint(
     RegisterHost host,
     IGrainFactory grains,
     LiveNodes nodes,
     [OwnClock] TimeProvider time,
-    ILoggerFactory loggers,
     MembershipHost? membership = null,
     INodeObserver? observer = null
 )
@@ -32,8 +30,6 @@ internal sealed partial class AcceptorEndpoint(
     private static readonly TimeSpan ForwardMax = TimeSpan.FromSeconds(4);
 
     private readonly GrainTransport _forwards = new(grains, nodes, () => host.Node.Layout, time);
-    private readonly ILogger _logger = loggers.CreateLogger(LogCategories.Registers);
-    private readonly LogThrottle _refused = new(time);
     private volatile string? _fingerprint;
 
     private string Name => host.Name;
@@ -64,7 +60,7 @@ internal sealed partial class AcceptorEndpoint(
         observer?.RequireLink(Name, node);
         if (await LayoutOfAsync(fingerprint).ConfigureAwait(false) is not { } layout)
             return default;
-        var request = DecodeOfClient(batch, layout);
+        var request = BatchCodec.DecodeRequest(batch.Span, layout);
         RequireNoIdentity(request);
         if (membership?.Clients.IsNeeded == true)
             NoteClient(ClientName.FormatOf(request.From), direct);
@@ -130,22 +126,6 @@ internal sealed partial class AcceptorEndpoint(
         if (fingerprint.StartsWith(own, StringComparison.Ordinal))
             await Node.Epochs.ReachAsync(EpochOf(fingerprint)).ConfigureAwait(false);
         return Node.Layout is var layout && fingerprint == In(own, layout) ? layout : null;
-    }
-
-    /// <summary>A build without epochs repeats the fingerprint of the handshake, but makes its batches for epoch 0.</summary>
-    private AcceptorRequest DecodeOfClient(ReadOnlyMemory<byte> batch, ClusterLayout layout)
-    {
-        try
-        {
-            return BatchCodec.DecodeRequest(batch.Span, layout);
-        }
-        catch (OtherConfigurationException exception)
-        {
-            const string refusal = "The client runs an earlier version, with which two callers could get one lock. Upgrade the client.";
-            if (_refused.IsDue(refusal))
-                LogRefused(Name, refusal);
-            throw new OtherConfigurationException($"{refusal} {exception.Message}");
-        }
     }
 
     /// <inheritdoc cref="DirectPort.Welcome"/>
@@ -225,7 +205,4 @@ internal sealed partial class AcceptorEndpoint(
         );
         return _fingerprint = ClusterIdentity.Of(setup.Id.ToString(), first).Fingerprint;
     }
-
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Node {Node} refuses an Orleans client: {Refusal}")]
-    private partial void LogRefused(string node, string refusal);
 }

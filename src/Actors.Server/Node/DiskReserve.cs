@@ -24,8 +24,7 @@ internal sealed partial class DiskReserve(
     /// <summary>What to do about a <see cref="Warning"/>.</summary>
     public const string Remedy =
         "Enlarge the disk, or delete other files there, but none of the data directory. To gain time, lower "
-        + "Orleans:Clustering:DiskReserveBytes and restart the node. Releases before 0.6 keep no reserve, so make room before you upgrade "
-        + "another node.";
+        + "Orleans:Clustering:DiskReserveBytes and restart the node.";
 
     private const long MiB = 1 << 20;
 

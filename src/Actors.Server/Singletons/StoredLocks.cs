@@ -15,7 +15,7 @@ internal static class StoredLocks
     /// <inheritdoc cref="Operations.ErasureOperations.ListLocks"/>
     public static async Task<string[]> ListAsync(SiloRegisters silo, ShownLocks locks, CancellationToken cancellationToken)
     {
-        var names = (await locks.Of(Service).Leases.FindHeldAsync(_ => true, cancellationToken)).ToHashSet();
+        var names = (await locks.Of(Service).Leases.FindHeldAsync(cancellationToken)).ToHashSet();
         await foreach (var page in silo.PagesAsync(RangeKind.Rows, $"{KeySpace.Log}{Service}/0", cancellationToken))
         foreach (var (key, row) in page.Registers)
             if (SlotKey.TryParse(key, out var slot) && slot.Log == Service && row.Held is { } held)

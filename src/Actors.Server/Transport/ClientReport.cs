@@ -22,7 +22,7 @@ internal sealed record ClientReport(IReadOnlyList<SeenClient> Earlier, bool IsCo
 
 /// <summary>One or more clients at one place.</summary>
 /// <param name="Name">See <see cref="Origin.Name"/>. For <see cref="ClientSign.Gateway"/>, the node that is called.</param>
-/// <param name="Format">The latest format that they read; 0 if they do not tell, as before 0.6.</param>
+/// <param name="Format">The latest format that they read; 0 if they do not tell.</param>
 /// <param name="Sign">How they have shown themselves.</param>
 internal sealed record SeenClient(string Name, int Format, ClientSign Sign);
 

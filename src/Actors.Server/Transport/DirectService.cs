@@ -43,9 +43,6 @@ internal sealed record DirectService(
 
     private async Task<byte[]> AppendAsync(ReadOnlyMemory<byte> entries)
     {
-        // A node of 0.6 asks what this node takes.
-        if (entries.Length == 0)
-            return [Greeting.Version];
         var bytes = Math.Max(entries.Length, EntriesBytesMin);
         try
         {

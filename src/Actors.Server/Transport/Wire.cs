@@ -49,7 +49,7 @@ internal static class Wire
     /// <summary>GET, greets a silo that is no node: see <see cref="GuestGreeting"/>.</summary>
     public const string Greet = "v1/greet";
 
-    /// <summary>GET, the gateways of the cluster. From 0.6 on, the client tells the latest format that it reads.</summary>
+    /// <summary>GET, the gateways of the cluster. The client tells the latest format that it reads.</summary>
     public const string FindGateways = "v1/gateways";
 
     /// <summary>What operators ask for: see <c>OperatorPort</c>.</summary>

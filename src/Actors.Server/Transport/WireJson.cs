@@ -50,7 +50,7 @@ internal sealed record PageRequest(
 /// <param name="Backup">The id of the backup for which its store is frozen meanwhile.</param>
 /// <param name="Epoch">The epoch that all nodes must be in.</param>
 /// <param name="Milliseconds">The time after which the node goes on in any case.</param>
-/// <param name="Chain">The chain of the backup; null for a single one. Since 0.6, the answer is a <see cref="StorePlace"/>.</param>
+/// <param name="Chain">The chain of the backup; null for a single one. The answer is a <see cref="StorePlace"/>.</param>
 /// <param name="Lane">The backup supersedes only those of the same lane.</param>
 internal sealed record HoldRequest(
     Guid Backup,
@@ -69,9 +69,9 @@ internal sealed record AdvanceRequest(Guid Chain, IReadOnlyDictionary<string, No
 /// <summary>Where a store stands for a chain.</summary>
 /// <param name="Cursor">The place after which it has all notes; null if it has lost the place of the chain.</param>
 /// <param name="Generation">Its generation of purges.</param>
-/// <param name="Id">The id of a frozen store; null from a node before 0.6.</param>
-/// <param name="Sequence">A frozen store's count of durable writes; null from a node before 0.7.</param>
-/// <param name="Clock">The node's time just before the freeze; null from a node before 0.7.</param>
+/// <param name="Id">The id of a frozen store; null outside a freeze.</param>
+/// <param name="Sequence">A frozen store's count of durable writes; null outside a freeze.</param>
+/// <param name="Clock">The node's time just before the freeze; null outside a freeze.</param>
 internal sealed record StorePlace(
     NoteCursor? Cursor,
     long Generation,

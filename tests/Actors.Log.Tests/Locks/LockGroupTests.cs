@@ -135,7 +135,7 @@ public sealed class LockGroupTests : IAsyncDisposable
         _time.Advance(Lease * LockOptions.DriftDefault);
         // Each acquisition ends four grants that are over.
         await _other.AcquireAsync("new", cancellationToken: Token);
-        Assert.Equal(100 + 1 - 4, (await _other.Leases.FindHeldAsync(_ => true, Token)).Count);
+        Assert.Equal(100 + 1 - 4, (await _other.Leases.FindHeldAsync(Token)).Count);
         Assert.NotNull(await _other.TryAcquireAsync("99", cancellationToken: Token));
     }
 

@@ -150,18 +150,6 @@ public sealed class DirectTests : IAsyncLifetime
         });
     }
 
-    /// <summary>A node of 0.6 sends neither entries nor confirmations before this answer.</summary>
-    [Fact]
-    public async Task An_empty_append_is_answered_with_the_version()
-    {
-        var service = new DirectService(AnswerAsync, _ => throw new InvalidOperationException());
-
-        var answer = await service.AnswerAsync(new Frame(1, FrameKind.Entries, default));
-
-        Assert.Equal(FrameKind.Answer, answer.Kind);
-        Assert.Equal([2], answer.Body.ToArray());
-    }
-
     /// <summary>That thread may be one of the sockets, which work for all callers.</summary>
     [Fact]
     public async Task The_caller_of_an_append_does_not_go_on_in_the_thread_that_ends_the_connection()

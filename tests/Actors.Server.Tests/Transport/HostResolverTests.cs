@@ -33,14 +33,13 @@ public sealed class HostResolverTests : IDisposable
 
     public void Dispose() => _files.Dispose();
 
-    /// <summary>A node of 0.7 shows no store.</summary>
     [Theory(Timeout = Hang.AfterMs)]
     [InlineData(false, "own", "own", true)]
     [InlineData(true, "own", "own", true)]
     [InlineData(false, "own", "other", false)]
     [InlineData(true, "own", "other", false)]
     [InlineData(false, "own", null, false)]
-    [InlineData(true, null, null, true)]
+    [InlineData(true, null, null, false)]
     [InlineData(false, null, null, false)]
     public async Task Without_DNS_only_the_same_node_is_called_at_the_last_address(bool tls, string? before, string? after, bool isCalled)
     {
