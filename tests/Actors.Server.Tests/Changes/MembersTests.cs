@@ -37,7 +37,9 @@ public sealed class MembersTests
         Assert.Contains("n3 does not vote", await nodes["n1"].Changes.RemoveAsync("n2"));
         Assert.Null(await nodes["n1"].Changes.RemoveAsync("n2", othersMayBeDown: true));
         await WaitAsync(() => nodes["n4"].Configuration.Epoch == 3);
-        Assert.Contains("Another change is under way", await nodes["n1"].Changes.RemoveAsync("n4", othersMayBeDown: true));
+        var refusal = await nodes["n1"].Changes.RemoveAsync("n4", othersMayBeDown: true);
+        Assert.Contains("Another change is under way", refusal);
+        Assert.Equal(["status", "--node", $"{nodes.AddressOf("n1")}"], await Pasted.ArgumentsAsync(refusal!, "actors status"));
 
         await WaitAsync(() => nodes["n2"].Configuration.Epoch == 3);
         Assert.Contains("Keep its data directory", nodes["n2"].NotVotingReason);

@@ -11,6 +11,14 @@ public sealed class BackupProblemsTests
     private static readonly DateTimeOffset Noon = new(2027, 1, 31, 12, 0, 0, TimeSpan.Zero);
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
+    private static readonly Dictionary<string, string[]> Commands = new()
+    {
+        ["backup-missing"] = ["backup", "DIRECTORY", "--follow"],
+        ["backup-old"] = ["backup", "expect", "TIME"],
+        ["backup-damaged"] = ["backup", "delete", "FOLDER"],
+        ["backup-kept"] = ["backup", "list", "DIRECTORY"],
+    };
+
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
@@ -44,6 +52,12 @@ public sealed class BackupProblemsTests
         Assert.Null(await Own("n2").ExpectAsync(TimeSpan.FromDays(7)));
         await UntilAsync("n1", problem: null);
 
+        await Own("n2").ReportAsync(new(Damage: "A file is cut off."));
+        await UntilAsync("n1", ("backup-damaged", IsNotice: false));
+        await Own("n2").ReportAsync(new(Kept: "A chain has no timeline."));
+        await UntilAsync("n1", ("backup-kept", IsNotice: true));
+        await Own("n2").ReportAsync(new());
+
         await nodes.StopAsync("n3");
         var backup = await Get<IClusterOperator>("n1").BackUpAsync(new MemoryStream(), null, Token);
         await nodes.StopAsync();
@@ -69,11 +83,11 @@ public sealed class BackupProblemsTests
                     .Select(found => (found.Name, found.IsNotice))
                     .SequenceEqual(problem is { } one ? [one] : [])
             );
-            if (problem is var (name, isMissing))
-                Assert.Equal(
-                    isMissing ? ["backup", "DIRECTORY", "--follow"] : ["backup", "expect", "TIME"],
-                    await Pasted.ArgumentsAsync(status.Problems.Single(found => found.Name == name).Remedy.Split("run:")[1], "actors ")
-                );
+            if (problem is var (name, _))
+            {
+                var remedy = status.Problems.Single(found => found.Name == name).Remedy;
+                Assert.Equal(Commands[name], await Pasted.ArgumentsAsync(remedy[remedy.LastIndexOf(": ", StringComparison.Ordinal)..], "actors "));
+            }
             return status.LastBackup;
         }
     }
