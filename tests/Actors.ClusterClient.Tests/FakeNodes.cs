@@ -47,7 +47,8 @@ internal sealed class FakeNodes
     public Func<Task<Proposal?>> Waits { get; set; } = () => new TaskCompletionSource<Proposal?>().Task;
 
     /// <summary>What a node answers to a request for its relay. By default it has none, so clients wait by themselves.</summary>
-    public Func<RelayRequest, Task<RelayAnswer>> Relays { get; set; } = _ => Task.FromException<RelayAnswer>(new SiloUnavailableException());
+    public Func<RelayRequest, Task<RelayAnswer>> Relays { get; set; } =
+        _ => Task.FromException<RelayAnswer>(new SiloUnavailableException());
 
     /// <summary>All batches so far: the node that was asked, the one that the batch came in at, and what it said.</summary>
     public IReadOnlyList<(string Node, string Endpoint, AcceptorRequest Request)> Batches

@@ -17,12 +17,7 @@ namespace Actors.Server.Backups;
 /// <param name="own">This node's own part in backups.</param>
 /// <param name="silo">What this node's silo is.</param>
 /// <param name="time">The clock.</param>
-internal sealed class ClusterRestores(
-    NodeRequests requests,
-    BackupNode own,
-    Func<Applicant?> silo,
-    TimeProvider time
-)
+internal sealed class ClusterRestores(NodeRequests requests, BackupNode own, Func<Applicant?> silo, TimeProvider time)
 {
     private volatile RestoreAttempt? _attempt;
 

@@ -181,9 +181,7 @@ internal sealed partial class AutomaticChanges(
         if (nodes.Select(node => node.Formats!.Max).Concat(limits).Min() is var latest && latest > present.Format)
             return present.In(latest);
         var zones = NodeDescription.ZonesOf(nodes);
-        return present.AwaitsZones && members is not null && members.ProblemOf(zones) is null
-            ? present.Planning(members, zones)
-            : null;
+        return present.AwaitsZones && members is not null && members.ProblemOf(zones) is null ? present.Planning(members, zones) : null;
     }
 
     [LoggerMessage(Message = "This node cannot take the next step of an upgrade or a change of the cluster, and tries again: {Problem}")]

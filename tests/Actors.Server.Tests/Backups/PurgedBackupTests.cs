@@ -63,12 +63,7 @@ public sealed class PurgedBackupTests
         );
         Assert.All(pages, page => Assert.Equal(0, page.Generation));
 
-        var restores = new ClusterRestores(
-            RequestsTo(restored, (_, _) => true),
-            restored.Parts["n2"],
-            () => null,
-            TimeProvider.System
-        );
+        var restores = new ClusterRestores(RequestsTo(restored, (_, _) => true), restored.Parts["n2"], () => null, TimeProvider.System);
         var attempt = await restores.BeginAsync(backup.Id, FormatRange.V16, isDrill: false, Token);
         foreach (var page in pages)
             await restores.RestoreAsync(attempt.Id, page, Token);

@@ -66,7 +66,10 @@ public sealed class EarlierClientTests
         await nodes.StartBeforeNextFormatAsync(node =>
             NodeSet.Build(builder => builder.UseOrleans(silo => silo.UseWriteOnce(options => nodes.Fill(options, node))))
         );
-        var (n1, cluster) = (nodes.Services("n1").GetRequiredService<MembershipHost>(), nodes.Services("n2").GetRequiredService<IClusterOperator>());
+        var (n1, cluster) = (
+            nodes.Services("n1").GetRequiredService<MembershipHost>(),
+            nodes.Services("n2").GetRequiredService<IClusterOperator>()
+        );
         var (address, endpoint) = (n1.Addresses["n1"], nodes.Services("n1").GetRequiredService<AcceptorEndpoint>());
         var handshake = await endpoint.HandshakeAsync();
         var read = new AcceptorRequest($"client:{Guid.NewGuid():N}", default, [], [new RegisterMessage(new RegisterKey("a"), new Read())]);

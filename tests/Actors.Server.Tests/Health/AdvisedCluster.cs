@@ -121,13 +121,16 @@ internal sealed partial class AdvisedCluster : IAsyncDisposable
 
     /// <summary>As an operator does, this repeats a command after an unknown outcome, and after a refusal that advises to wait.</summary>
     public Task RunAsync(params string[] command) =>
-        Eventually.IsAsync(() => $"'{string.Join(' ', command)}' succeeds: {Tool.Error}", async () =>
-        {
-            var code = await Tool.RunAsync(command);
-            if (code is not (0 or 3))
-                Assert.Matches(@"(?i)\b(retry|again|not vote)\b", Tool.Error);
-            return code == 0;
-        });
+        Eventually.IsAsync(
+            () => $"'{string.Join(' ', command)}' succeeds: {Tool.Error}",
+            async () =>
+            {
+                var code = await Tool.RunAsync(command);
+                if (code is not (0 or 3))
+                    Assert.Matches(@"(?i)\b(retry|again|not vote)\b", Tool.Error);
+                return code == 0;
+            }
+        );
 
     /// <summary>Waits for a first line, and for a part of the first remedy. Returns that part.</summary>
     public async Task<string> WaitForAsync(string firstLine, string advice)

@@ -86,7 +86,10 @@ public sealed class BackupProblemsTests
             if (problem is var (name, _))
             {
                 var remedy = status.Problems.Single(found => found.Name == name).Remedy;
-                Assert.Equal(Commands[name], await Pasted.ArgumentsAsync(remedy[remedy.LastIndexOf(": ", StringComparison.Ordinal)..], "actors "));
+                Assert.Equal(
+                    Commands[name],
+                    await Pasted.ArgumentsAsync(remedy[remedy.LastIndexOf(": ", StringComparison.Ordinal)..], "actors ")
+                );
             }
             return status.LastBackup;
         }

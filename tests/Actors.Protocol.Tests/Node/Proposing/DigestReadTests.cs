@@ -67,10 +67,7 @@ public sealed class DigestReadTests
     }
 
     /// <summary>Reads the slot from n1, n2 and n3, of which n1 answers last. No acceptor may be asked to vote.</summary>
-    private static (Proposal? Value, int Fetched, int Sent) Read(
-        AcceptorState[] states,
-        Trouble trouble = Trouble.None
-    )
+    private static (Proposal? Value, int Fetched, int Sent) Read(AcceptorState[] states, Trouble trouble = Trouble.None)
     {
         var layout = new ClusterLayout(["n1", "n2", "n3"], 3, epoch: 1);
         var (engine, now, late) = (NewEngine(layout), Ms(0), new List<Batch>());
