@@ -1,7 +1,8 @@
 namespace Actors.Protocol.Node.Identity;
 
-/// <summary>The formats in which a build serves. A format is one number for everything that nodes send and store. Each epoch of a cluster has
-/// one format, which all its nodes and clients write (<see cref="ClusterLayout.Format"/>). A new format begins with a new epoch.</summary>
+/// <summary>The formats in which a build serves. A format is one number for everything that nodes send and store. Each epoch of a
+/// cluster has one format, which all its nodes and clients write (<see cref="ClusterLayout.Format"/>). A new format begins with a new
+/// epoch.</summary>
 /// <param name="Min">The first format. The nodes move an older cluster to this format before they serve.</param>
 /// <param name="Max">The last format. The cluster moves to it as soon as all its nodes and guests read it.</param>
 internal sealed record FormatRange(int Min, int Max)
