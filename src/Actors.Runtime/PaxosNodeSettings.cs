@@ -19,6 +19,8 @@ namespace Actors.Runtime;
 /// <param name="Observer">Sees its calls and messages; null for none.</param>
 /// <param name="WhyFull">Tells why its disk takes no more votes, or null if it does. Reads and trims go on meanwhile.</param>
 /// <param name="OtherDamage">Tells of damage to another store of its node, or null if there is none.</param>
+/// <param name="IsRepaired">Whether a repair brings it the decisions that it has missed. Only then may it refuse a trim that would take its
+/// last version of a state.</param>
 internal sealed record PaxosNodeSettings(
     string Node,
     ClusterLayout Layout,
@@ -31,5 +33,6 @@ internal sealed record PaxosNodeSettings(
     Succession? Succession = null,
     INodeObserver? Observer = null,
     Func<string?>? WhyFull = null,
-    Func<string?>? OtherDamage = null
+    Func<string?>? OtherDamage = null,
+    bool IsRepaired = true
 );

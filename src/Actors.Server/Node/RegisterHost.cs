@@ -111,7 +111,8 @@ internal sealed class RegisterHost(
             succession,
             observer,
             disk.WhyNoVotes,
-            () => membership?.Store.Files?.Damage
+            () => membership?.Store.Files?.Damage,
+            IsRepaired: membership is not null
         );
         _admission = new(Gate, value.CallTime, CallAsync, key => Node.Decided.Knows(key));
         var node = _node = PaxosNode.Start(settings, store.Take(), Logger, gate, memory);
