@@ -10,7 +10,7 @@ namespace Actors.Server.Tests;
 [Collection<HealthyCluster>]
 public sealed class SystemKeyTests(ClusterFixture fixture)
 {
-    private static readonly ClusterLayout Layout = new(["n1", "n2", "n3"], 3);
+    private static readonly ClusterLayout Layout = new(["n1", "n2", "n3"], 3, epoch: 1);
 
     private SiloCluster Cluster => fixture.Cluster;
 
@@ -41,7 +41,7 @@ public sealed class SystemKeyTests(ClusterFixture fixture)
         foreach (var name in new[] { "node/n1/stores", "cluster/sent", "config/sent", "log/membership/sent/0000000000000001" })
         {
             var batch = BatchCodec.Encode(
-                new AcceptorRequest("client", default, [], [new RegisterMessage(new RegisterKey(name), message)]),
+                new AcceptorRequest("client", default, [], [new RegisterMessage(new RegisterKey(name), message)]) { Epoch = 1 },
                 Layout
             );
             await Assert.ThrowsAsync<ArgumentException>(() => node.ProcessAsync(fingerprint, to, batch));
@@ -49,7 +49,7 @@ public sealed class SystemKeyTests(ClusterFixture fixture)
             Assert.DoesNotContain(new RegisterKey(name), Cluster.Disks[to].Durable.Keys);
         }
         await Assert.ThrowsAsync<ArgumentException>(() => node.TrimAsync("membership/forged", 5));
-        var look = BatchCodec.Encode(new AcceptorRequest("client", default, [], [new RegisterMessage(NodeKey, new Read())]), Layout);
+        var look = BatchCodec.Encode(new AcceptorRequest("client", default, [], [new RegisterMessage(NodeKey, new Read())]) { Epoch = 1 }, Layout);
         Assert.Single(BatchCodec.DecodeAnswer((await node.ProcessAsync(fingerprint, to, look)).Batch).Replies);
     }
 

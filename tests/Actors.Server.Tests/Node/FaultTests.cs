@@ -192,7 +192,13 @@ public sealed class FaultTests(ClusterFixture fixture) : IClassFixture<ClusterFi
         foreach (var (node, states) in before)
         foreach (var (key, state) in states)
         {
-            var now = cluster.Disks[node].Durable[key];
+            // Each start overwrites the roster, and trims it.
+            if (!cluster.Disks[node].Durable.TryGetValue(key, out var now) && SlotKey.TryParse(key, out var slot))
+            {
+                Assert.InRange(slot.Slot, 0, TrimmedSlot.FloorOf(cluster.Disks[node].Durable[slot.FloorKey]) - 1);
+                continue;
+            }
+            Assert.NotNull(now);
             Assert.True(now.Chosen is not null || now.Promised >= state.Promised, $"{node} took back its promise on {key}.");
         }
     }

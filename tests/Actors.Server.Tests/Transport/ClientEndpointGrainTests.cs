@@ -50,7 +50,7 @@ public sealed class ClientEndpointGrainTests(ClusterFixture fixture)
     [Fact]
     public async Task A_batch_under_another_layout_is_not_answered_and_changes_nothing()
     {
-        var batch = Accept("node-grain/other-layout", new ClusterLayout(["n1", "n2", "n3", "n4", "n5"], 3));
+        var batch = Accept("node-grain/other-layout", new ClusterLayout(["n1", "n2", "n3", "n4", "n5"], 3, epoch: 1));
         await Assert.ThrowsAsync<OtherConfigurationException>(() =>
             Cluster.Grains("n1").GetGrain<IAcceptorBatchGrain>("n2").ProcessAsync(batch)
         );
@@ -93,7 +93,7 @@ public sealed class ClientEndpointGrainTests(ClusterFixture fixture)
             .DecodeAnswer((await Node("n1").ProcessAsync(fingerprint, "n3", Accept($"node-grain/heard{i++}"))).Batch)
             .Mark;
         while ((await SeenOfN3Async()).Sequence >= written.Sequence);
-        var request = new AcceptorRequest(Client, default, [default, default, written], []);
+        var request = new AcceptorRequest(Client, default, [default, default, written], []) { Epoch = 1 };
         await Node("n1").ProcessAsync(fingerprint, "n1", BatchCodec.Encode(request, Layout));
         Assert.Equal(written, await SeenOfN3Async());
     }
@@ -104,11 +104,11 @@ public sealed class ClientEndpointGrainTests(ClusterFixture fixture)
                 await Cluster
                     .Grains("n1")
                     .GetGrain<IAcceptorBatchGrain>("n1")
-                    .ProcessAsync(BatchCodec.Encode(new AcceptorRequest("n3", default, []), Layout))
+                    .ProcessAsync(BatchCodec.Encode(new AcceptorRequest("n3", default, []) { Epoch = 1 }, Layout))
             )
             .Heard[2];
 
-    private static ClusterLayout Layout { get; } = new(["n1", "n2", "n3"], 3);
+    private static ClusterLayout Layout { get; } = new(["n1", "n2", "n3"], 3, epoch: 1);
 
     // A stateless worker lives where the call is made.
     private IClientEndpointGrain Node(string node) => Cluster.Grains(node).GetGrain<IClientEndpointGrain>(0);
@@ -117,7 +117,7 @@ public sealed class ClientEndpointGrainTests(ClusterFixture fixture)
     {
         var proposal = new Proposal(ProposalId.New(), new RegisterValue(Encoding.UTF8.GetBytes("ship"), "text/plain"));
         return BatchCodec.Encode(
-            new AcceptorRequest(Client, default, [], [new RegisterMessage(new RegisterKey(key), new Accept(Ballot.Fast, proposal))]),
+            new AcceptorRequest(Client, default, [], [new RegisterMessage(new RegisterKey(key), new Accept(Ballot.Fast, proposal))]) { Epoch = 1 },
             layout ?? Layout
         );
     }

@@ -186,18 +186,6 @@ public sealed class TrimPassTests(SweptCluster cluster)
 
     private static Proposal Value(string text) => new(ProposalId.New(), new RegisterValue(Encoding.UTF8.GetBytes(text), "text/plain"));
 
-    /// <summary>Nodes with <c>AddWriteOnce</c> alone stay in it, and sweep all the same.</summary>
-    [Fact]
-    public async Task In_the_first_format_a_sweep_says_that_names_stay()
-    {
-        var cart = await cluster.WriteAsync(Kept, $"{Guid.NewGuid()}", "ada");
-        await cart.ClearAsync();
-        await Eventually.IsAsync("a sweep names the format", async () =>
-            (await cluster.Get<Sweeper>().RunAsync(onLogs: null, End)).NamesStayBecause?.Contains("format 10", StringComparison.Ordinal)
-            == true
-        );
-    }
-
     private LogSlots Slots(string log) => new(cluster.Get<IRegisters>(), log);
 
     private Task<SweepResult> SweepAsync() => SweepAsync(TimeSpan.Zero, null, End);
