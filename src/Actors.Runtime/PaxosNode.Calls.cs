@@ -15,7 +15,7 @@ internal sealed partial class PaxosNode
     public Task<Outcome> ReadAsync(RegisterKey key, CancellationToken cancellationToken) =>
         CallAsync(Proposer, key, null, cancellationToken);
 
-    /// <summary>See <see cref="ProposerEngine.ReadLast"/>.</summary>
+    /// <summary>Finds the last decided slot of a log: see <see cref="ProposerEngine.ReadLast"/>.</summary>
     /// <exception cref="NodeStoppedException">The node has stopped.</exception>
     public Task<Outcome> ReadLastAsync(SlotKey log, CancellationToken cancellationToken)
     {

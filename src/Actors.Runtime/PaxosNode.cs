@@ -44,7 +44,11 @@ internal sealed partial class PaxosNode : IDisposable
         var ids = new ProposerIds(Name, Incarnation, Random.Shared);
         _proposers = new NodeProposers(settings, _rules, ids, AskVotesAsync, VotesAsync, Metrics, _logger);
         _acceptors = new AcceptorLoop(
-            new AcceptorEngine(store, start, Layout.Epoch, AwaitedBy(settings.Succession)) { Keeps = Keeps, Repairs = { Brings = key => settings.IsRepaired && Keeps(key) } },
+            new AcceptorEngine(store, start, Layout.Epoch, AwaitedBy(settings.Succession))
+            {
+                Keeps = Keeps,
+                Repairs = { Brings = key => settings.IsRepaired && Keeps(key) },
+            },
             _proposers.OnChosen,
             OnViolated,
             OnVoting,

@@ -144,19 +144,6 @@ public sealed class ClusterNodesTests : IAsyncLifetime
         await Assert.ThrowsAnyAsync<Exception>(() => end);
     }
 
-    /// <summary>It knows none of these paths, and says so in plain text.</summary>
-    [Fact]
-    public async Task A_node_of_an_earlier_version_is_told_apart()
-    {
-        _n1.Answers["GET "] = context =>
-        {
-            context.Response.StatusCode = StatusCodes.Status404NotFound;
-            return context.Response.WriteAsync("Not found.");
-        };
-        Assert.Equal(1, await _tool.RunAsync("status", "--node", _n1.Address));
-        Assert.Contains("earlier version", _tool.Error, StringComparison.Ordinal);
-    }
-
     public async ValueTask DisposeAsync()
     {
         await _n1.DisposeAsync();

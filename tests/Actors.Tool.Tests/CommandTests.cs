@@ -196,7 +196,12 @@ public sealed class CommandTests : IAsyncLifetime
         var sent = new List<string>();
         _node.Answers["GET streams/failures"] = context =>
             context.Response.WriteAsJsonAsync<IReadOnlyList<StreamFailureStatus>>(
-                [.. from id in new[] { 1, 2, 3 } select Failure(id, id == 2 ? "others" : "events")],
+                [
+                    .. from id in new[] { 1, 2, 3 }
+                    let failure = Failure(id, id == 2 ? "others" : "events")
+                    where context.Request.Query["provider"].All(provider => provider == failure.Provider)
+                    select failure,
+                ],
                 JsonSerializerOptions.Web
             );
         foreach (var id in new[] { 1, 3 })

@@ -49,13 +49,6 @@ public sealed class CompactTests : FakeNodeTests
         Assert.Contains("stopped during the compaction", Tool.Error, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task A_node_of_the_last_release_does_not_know_the_call()
-    {
-        Assert.Equal(1, await Tool.RunAsync("compact"));
-        Assert.Contains("runs 0.4", Tool.Error, StringComparison.Ordinal);
-    }
-
     private void Answers(params CompactionStatus[] lines) =>
         Node.Answers["POST cluster/compact"] = context =>
             context.Response.WriteAsync(

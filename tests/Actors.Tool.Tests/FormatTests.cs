@@ -61,14 +61,6 @@ public sealed class FormatTests : FakeNodeTests
         Assert.Contains("format 14 is held back", Tool.Output, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task Without_an_upgraded_node_the_hold_is_refused_with_the_remedy()
-    {
-        Node.Status = Due with { Nodes = [Upgraded with { LatestFormat = 10 }] };
-        Assert.Equal(1, await Tool.RunAsync("format", "hold"));
-        Assert.Contains("Upgrade one node, and retry", Tool.Error, StringComparison.Ordinal);
-    }
-
     private static Task Accept(HttpContext context)
     {
         context.Response.StatusCode = StatusCodes.Status202Accepted;

@@ -61,7 +61,7 @@ internal static class BackupProblems
                 ProblemNames.BackupMissing,
                 Subject,
                 "This cluster has never been backed up.",
-                "If the data needs no backup, give 'actors backup expect' the value none. Otherwise run: actors backup DIRECTORY --follow",
+                "If the data needs no backup, set 'actors backup expect' to none. Otherwise run: actors backup DIRECTORY --follow",
                 survey.Since
             ),
             _ => null,

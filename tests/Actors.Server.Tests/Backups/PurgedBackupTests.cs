@@ -31,6 +31,9 @@ public sealed class PurgedBackupTests
         ),
     ];
 
+    /// <summary>A backup draws it.</summary>
+    private static RegisterKey Identity => new SlotKey(RosterLogs.Drawn, 0).Key;
+
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     /// <summary>Floors come first. If the backup went back a generation when n1 drops out, it would have slots without them.</summary>
@@ -59,7 +62,7 @@ public sealed class PurgedBackupTests
         Assert.DoesNotContain("n1", backup.Sources);
         Assert.Equal(
             KeysOf(Spared),
-            pages.SelectMany(page => page.Registers).Select(row => row.Key).Where(key => !key.Value.Contains("between"))
+            pages.SelectMany(page => page.Registers).Select(row => row.Key).Where(key => !key.Value.Contains("between") && key != Identity)
         );
         Assert.All(pages, page => Assert.Equal(0, page.Generation));
 

@@ -49,7 +49,10 @@ public sealed class SystemKeyTests(ClusterFixture fixture)
             Assert.DoesNotContain(new RegisterKey(name), Cluster.Disks[to].Durable.Keys);
         }
         await Assert.ThrowsAsync<ArgumentException>(() => node.TrimAsync("membership/forged", 5));
-        var look = BatchCodec.Encode(new AcceptorRequest("client", default, [], [new RegisterMessage(NodeKey, new Read())]) { Epoch = 1 }, Layout);
+        var look = BatchCodec.Encode(
+            new AcceptorRequest("client", default, [], [new RegisterMessage(NodeKey, new Read())]) { Epoch = 1 },
+            Layout
+        );
         Assert.Single(BatchCodec.DecodeAnswer((await node.ProcessAsync(fingerprint, to, look)).Batch).Replies);
     }
 

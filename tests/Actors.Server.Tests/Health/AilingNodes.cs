@@ -169,6 +169,7 @@ internal sealed class AilingNodes(bool hasTls, int count = 5) : IAsyncDisposable
     {
         public Guid StoreId => store.StoreId;
         public long Sequence => store.Sequence;
+        public bool CanPurge => store.CanPurge;
 
         public AcceptorState Read(RegisterKey key) => store.Read(key);
 
@@ -190,6 +191,9 @@ internal sealed class AilingNodes(bool hasTls, int count = 5) : IAsyncDisposable
         }
 
         public void Trim(SlotKey below) => store.Trim(below);
+
+        public void Purge(IReadOnlyList<string> logs, IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> records) =>
+            store.Purge(logs, records);
 
         public void Reopen() { }
 

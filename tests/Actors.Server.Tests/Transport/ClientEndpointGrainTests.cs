@@ -117,7 +117,10 @@ public sealed class ClientEndpointGrainTests(ClusterFixture fixture)
     {
         var proposal = new Proposal(ProposalId.New(), new RegisterValue(Encoding.UTF8.GetBytes("ship"), "text/plain"));
         return BatchCodec.Encode(
-            new AcceptorRequest(Client, default, [], [new RegisterMessage(new RegisterKey(key), new Accept(Ballot.Fast, proposal))]) { Epoch = 1 },
+            new AcceptorRequest(Client, default, [], [new RegisterMessage(new RegisterKey(key), new Accept(Ballot.Fast, proposal))])
+            {
+                Epoch = 1,
+            },
             layout ?? Layout
         );
     }
