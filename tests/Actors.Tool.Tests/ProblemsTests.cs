@@ -1,5 +1,4 @@
 using Actors.Operations;
-using Microsoft.AspNetCore.Http;
 
 namespace Actors.Tool.Tests;
 

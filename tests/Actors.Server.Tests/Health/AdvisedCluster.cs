@@ -58,8 +58,6 @@ internal sealed partial class AdvisedCluster : IAsyncDisposable
         foreach (var silo in HasGuest ? Nodes.Nodes.Keys.Append(Guest) : Nodes.Nodes.Keys)
             Start(silo);
         await WaitUntilHealthyAsync();
-        // If one node came late, a new cluster changes its format afterwards.
-        await Eventually.IsAsync(() => Nodes.Nodes.Keys.All(node => Get<RegisterHost>(node).Format == FormatRange.Present.Max));
         for (var cart = 0; cart < Carts; cart++)
         {
             await Cart(cart).AddAsync(cart + 1);
@@ -197,7 +195,8 @@ internal sealed partial class AdvisedCluster : IAsyncDisposable
 
     [GeneratedRegex(
         @"Start ((?<start>n\d)(, | and )?)+or repair|stop (?<aside>n\d), move its data directory aside|(?<stop>stop all nodes)"
-            + "|(?<restore>with the option Restore)|'actors (?<command>[^']+)'|: actors (?<command>.+)$"
+            + "|(?<restore>with the option Restore)|'actors (?<command>[^']+)'|: actors (?<command>.+)$",
+        RegexOptions.Multiline
     )]
     private static partial Regex Steps();
 
