@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Actors.ClusterClient.Tls;
-using Actors.Protocol.Node.Identity;
 using Actors.Server.Clustering;
 using Actors.Server.Membership;
 using Actors.Server.Node;
