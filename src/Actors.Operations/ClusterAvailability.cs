@@ -13,7 +13,7 @@ public enum ClusterAvailability
     /// <summary>Storage works, but the failure of one more node can stop it.</summary>
     WithoutRedundancy,
 
-    /// <summary>Storage calls fail: registers have no quorum, or full disks refuse writes.</summary>
+    /// <summary>Storage calls fail: registers have no quorum, full disks refuse writes, or an earlier format is being updated.</summary>
     Failing,
 }
 
@@ -32,6 +32,8 @@ internal static class Headlines
             : "nodes do not reach each other";
         if (!status.Decides || Has(ProblemNames.NoQuorum))
             return (ClusterAvailability.Failing, $"Storage calls fail: {cause}, so there is no quorum.");
+        if (status.AwaitsFormat)
+            return (ClusterAvailability.Failing, $"Storage calls fail: no silo starts until the cluster has left format {status.Format}.");
         if (Has(ProblemNames.WritesRefused))
             return (ClusterAvailability.Failing, "Storage calls fail: writes are refused, because disks are almost full.");
         string[] busy = [.. status.Problems.Where(problem => problem.Name == ProblemNames.Overloaded).Select(problem => problem.Subject)];

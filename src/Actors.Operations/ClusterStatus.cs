@@ -161,6 +161,8 @@ public sealed record ClusterStatus
     {
         get
         {
+            if (AwaitsFormat)
+                return $"format {FormatRange.Present.Min} begins once a majority votes, and the last change of nodes has ended.";
             if (!(LatestFormat > Format))
                 return FormatHeld ? "The next format is held back until 'actors format begin'." : null;
             var missing = string.Join(", ", FormatWaitsFor);
@@ -190,6 +192,9 @@ public sealed record ClusterStatus
                 .. AwaitsApplicationUntil is null ? [] : (string[])["the stopped application"],
             ]
             : [];
+
+    /// <summary>Whether the nodes serve nothing, because their release must first update the cluster's format.</summary>
+    internal bool AwaitsFormat => Format < FormatRange.Present.Min && ReleaseOf(Version) > ReleaseOf(FormatRange.LastRelease.Name);
 
     /// <summary>Whether the next format is about to begin.</summary>
     internal bool IsFormatDue => LatestFormat > Format && !FormatHeld && FormatWaitsFor.Count == 0;

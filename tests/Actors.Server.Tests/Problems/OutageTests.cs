@@ -31,6 +31,12 @@ public sealed class OutageTests
     }
 
     [Theory]
+    [InlineData("0.10.0-dev", "Storage calls fail: no silo starts until the cluster has left format 15.")]
+    [InlineData("0.9.0-dev", "The application works without redundancy: n3 does not vote.")]
+    public void Only_the_last_release_serves_in_an_earlier_format(string version, string headline) =>
+        Assert.Equal(headline, (StatusOf("vvs") with { Format = 15, Version = version }).Headline);
+
+    [Theory]
     [InlineData("vvv", "Storage works, with redundancy, but no guest runs the application.")]
     [InlineData("vvs", "No guest runs the application, and storage works without redundancy: n3 does not vote.")]
     [InlineData("v", "No guest runs the application, and storage works without redundancy: the cluster has one node.")]
