@@ -83,10 +83,10 @@ public sealed class BackupUnderLoadTests : IAcceptorTransport, IDisposable
                 if (path != Wire.Hold)
                     return await AskAsync(node, path, body, token);
                 await turn.WaitAsync(token);
-                await _parts[node].AnswerAsync(path, body);
+                var place = await _parts[node].AnswerAsync(path, body);
                 await ProgressAsync();
                 turn.Release();
-                return [];
+                return place;
             }
         );
         await end.CancelAsync();
