@@ -36,7 +36,10 @@ internal sealed class SmallDisk : IDisposable
 
     public void Dispose()
     {
-        Assert.True(Run("umount", Path));
+        var open = Directory.GetFileSystemEntries("/proc/self/fd").Select(handle => new FileInfo(handle).LinkTarget);
+        Assert.DoesNotContain(open, file => file?.StartsWith(Path, StringComparison.Ordinal) == true);
+        // A program that another test starts has copies of this process's handles until its exec, and keeps the disk busy.
+        Assert.True(Run("umount", "--lazy", Path));
         _root.Delete();
     }
 
