@@ -12,6 +12,7 @@ return await new RootCommand("Consensus in made-up worlds: the product's own cla
     LogCommand.Make(),
     ActivationsCommand.Make(),
     SchedulesCommand.Make(),
+    RemindersCommand.Make(),
     MapsCommand.Make(),
     FeedsCommand.Make(),
     RepairsCommand.Make(),
