@@ -34,6 +34,8 @@ internal static class ProblemNames
         FeedUnmatched = "feed-unmatched",
         FeedTargetOutdated = "feed-target-outdated",
         ReminderDelayed = "reminder-delayed",
+        ReminderBacklog = "reminder-backlog",
+        ReminderPaused = "reminder-paused",
         ScheduleOverdue = "schedule-overdue",
         ScheduleFailed = "schedule-failed",
         SettingRejected = "setting-rejected",

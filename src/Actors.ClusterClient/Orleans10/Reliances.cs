@@ -73,7 +73,7 @@ internal static class Reliances
         new(
             "IncomingCalls",
             GuardsData: false,
-            "the first tick of a reminder may be repeated if its handler outlasts the response timeout",
+            "the tick of a reminder may be repeated if its handler outlasts the response timeout",
             Core,
             "Orleans.Runtime.GrainMethodInvoker stage filters"
         ),
@@ -110,21 +110,20 @@ internal static class Reliances
     public static Reliance[] OfReminders { get; } =
     [
         new(
-            "WholeRing",
-            GuardsData: true,
-            SilentReminders,
-            Runtime,
-            "Orleans.Runtime.ConsistentRing.IConsistentRingProvider GetMyRange() SubscribeToRangeChangeEvents(IRingRangeListener) "
-                + "UnSubscribeFromRangeChangeEvents(IRingRangeListener)",
-            "Orleans.Runtime.ConsistentRing.IRingRangeListener RangeChangeNotification(IRingRange,IRingRange,Boolean)"
-        ),
-        new(
-            "ReminderFeature",
+            "OrleansReminders",
             GuardsData: true,
             SilentReminders,
             "Orleans.Reminders",
             "Orleans.Runtime.ReminderService.LocalReminderService",
-            "Orleans.Runtime.ReminderService.ReminderRegistry"
+            "Orleans.Runtime.ReminderService.ReminderRegistry",
+            "Orleans.ReminderData GrainId ETag .ctor(GrainId,String,String)"
+        ),
+        new(
+            "OrleansReminders",
+            GuardsData: false,
+            "observers of ReminderEvents get no events",
+            "Orleans.Reminders",
+            "Orleans.Reminders.Diagnostics.ReminderEvents Listener"
         ),
         new(
             "RemindersSiloBuilderExtensions",

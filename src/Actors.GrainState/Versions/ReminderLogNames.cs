@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Buffers.Text;
+using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using Actors.Protocol.Declarations;
@@ -46,7 +47,15 @@ internal sealed record ReminderLogNames
     /// <summary>What the logs of the grains at one place of the ring begin with.</summary>
     public static string PlaceIn(string section, uint hash) => $"{section}{hash:x8}";
 
+    /// <summary>The place on the ring in what follows a section.</summary>
+    public static uint HashAt(ReadOnlySpan<char> rest) =>
+        uint.Parse(rest[..8], NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture);
+
     public string SectionOf(GrainType type) => $"{Rows}{PartOf(SiloDeclaration.ClassOf($"{type}"))}/";
+
+    /// <summary>The log of one record of a class's progress. To other readers, it is a row of the service <c>{service}/ticks</c>. No
+    /// ServiceId has that log, because those are escaped with capital letters.</summary>
+    public string ProgressOf(string type, int index) => $"{GrainLogKinds.Reminders}{_service}%2fticks/{PartOf(type)}/{index}";
 
     /// <summary>The grain type of a section, without type arguments; null if the section has only its hash.</summary>
     public string? ClassIn(string section) => section[Rows.Length..^1] is var part && !IsHashed(part) ? Uri.UnescapeDataString(part) : null;

@@ -1,5 +1,6 @@
 using Actors.Server.Diagnostics;
 using Actors.Server.Grains;
+using Actors.Server.Sweeps;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 
@@ -17,6 +18,7 @@ internal sealed class NodeGrains(IOptions<WriteOnceOptions> options) : IPostConf
         typeof(ClientEndpointGrain),
         typeof(NodeFiguresGrain),
         typeof(LogPeerGrain),
+        typeof(ReminderPurgeGrain),
     ];
 
     public void PostConfigure(string? name, GrainTypeOptions grains)

@@ -40,7 +40,15 @@ internal sealed class QuorumRanges(
         PaxosNode node,
         RangeRequest request,
         CancellationToken cancellationToken
-    ) => AskAllAsync<NodeRange>(node, (name, layout) => ReadAtAsync(node, name, request, layout), RangeMerge.IsEnough, cancellationToken);
+    ) =>
+        AskAllAsync<NodeRange>(
+            node,
+            (name, layout) => ReadAtAsync(node, name, request, layout),
+            RangeMerge.IsEnough,
+            cancellationToken,
+            // A caller waits for a lookup, and its few open rows cost less than a slow node.
+            waitsForAll: !request.IsLookup
+        );
 
     /// <summary>The same for any question about the stores.</summary>
     /// <exception cref="NoQuorumException">Too few nodes answer.</exception>
@@ -48,7 +56,8 @@ internal sealed class QuorumRanges(
         PaxosNode node,
         Func<string, ClusterLayout, Task<T>> ask,
         Func<ClusterLayout, Dictionary<string, T>, bool> isEnough,
-        CancellationToken cancellationToken
+        CancellationToken cancellationToken,
+        bool waitsForAll = true
     )
     {
         var started = time.GetTimestamp();
@@ -64,7 +73,7 @@ internal sealed class QuorumRanges(
                     options.Value.OperationTimeout,
                     cancellationToken,
                     // Without all its votes, the fast round of a register looks open.
-                    grace: (options.Value.MessageTimeout, name => !node.Suspects(name))
+                    grace: (options.Value.MessageTimeout, name => waitsForAll && !node.Suspects(name))
                 )
                 .ConfigureAwait(false);
             var answers = replies.Answers();

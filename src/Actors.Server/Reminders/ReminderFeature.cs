@@ -1,11 +1,15 @@
 using Actors.ClusterClient.Orleans10;
+using Actors.Infrastructure;
 using Actors.Protocol.Declarations;
+using Actors.Providers;
 using Actors.Server.Calls;
 using Actors.Server.Declarations;
 using Actors.Server.Sharing;
+using Actors.Server.Timelines;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
+using Orleans.Services;
 using Orleans.Timers;
 
 namespace Actors.Server.Reminders;
@@ -17,45 +21,86 @@ internal static class ReminderFeature
     public static void Add(IServiceCollection silo)
     {
         silo.Declare(static services => services.GetService<IReminderTable>() is { } table ? [Of(table, services)] : []);
-        silo.TryAddSingleton<ReminderShare>();
-        silo.TryAddSingleton<IReminderRegistry, ReminderRouter>();
-        silo.TryAddSingleton<SiloService<IFirstTickService>>();
+        AddCalls(silo);
         // Before the application's filters, which may clear the request context.
         silo.Insert(0, ServiceDescriptor.Singleton<IIncomingGrainCallFilter, TickReceipt>());
     }
 
-    /// <summary>Has Orleans' reminder service tick the share of this silo instead of its part of the ring, unless another table is added
-    /// after ours.</summary>
-    public static void Share(IServiceCollection silo)
+    /// <summary>Puts our service in the place of Orleans', unless another table is added after ours.</summary>
+    public static void AddService(IServiceCollection silo, ProviderClaim claim)
     {
-        silo.TryAddSingleton<ReminderShare>();
-        silo.TryAddSingleton<KnownSilos>();
         OrleansCheck.Add(silo, Reliances.OfReminders);
-        Replace(silo, "ReminderRegistry", static (services, _, _) => new ReminderRouter(services));
-        Replace(silo, "LocalReminderService", static (services, table, type) =>
-            ActivatorUtilities.CreateInstance(services, type, WholeRing.For(table.Share = services.GetRequiredService<ReminderShare>()))
-        );
+        AddCalls(silo);
+        silo.AddSingleton(services =>
+        {
+            // A wrapper asks for our table too.
+            services.GetRequiredService<IReminderTable>();
+            return new Choice(IsOurs: claim.IsResolved);
+        });
+        silo.TryAddSingleton<LateTicks>();
+        silo.TryAddSingleton<DrillGate>();
+        silo.AddSingleton<TickDelivery>();
+        silo.Insert(0, ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, TickRefusals>());
+        silo.AddSingleton<TickProblems>();
+        silo.AddSingleton<IProblemSource>(static services => services.GetRequiredService<TickProblems>());
+        silo.AddSingleton<ReminderTicker>();
+        silo.AddSiloService<IReminderOwnerService, ReminderOwnerService>();
+        silo.AddSiloService<IReminderNoticeService, ReminderNoticeService>();
+        silo.AddSiloService<IFirstTickService, FirstTickService>();
+        // Only Orleans' factory knows the address of a grain service.
+        var create = new ServiceCollection().AddGrainService<ReminderService>()[0].ImplementationFactory!;
+        silo.AddSingleton(services => (ReminderService)create(services));
+        silo.AddSingleton<TableLifecycle>();
+        var theirs = silo.IndexOf(silo.First(service => service.ServiceType == OrleansReminders.ClassOf("LocalReminderService")));
+        Replace<IGrainService, ReminderService>(silo, theirs);
+        Replace<IReminderService, ReminderService>(silo, theirs);
+        Replace<ILifecycleParticipant<ISiloLifecycle>, TableLifecycle>(silo, theirs);
+        Replace<IReminderRegistry, ReminderRouter>(silo, theirs);
     }
 
-    private static void Replace(IServiceCollection silo, string name, Func<IServiceProvider, WriteOnceReminderTable, Type, object> ours)
+    private static void AddCalls(IServiceCollection silo)
     {
-        var type = typeof(IReminderService).Assembly.GetType($"Orleans.Runtime.ReminderService.{name}", throwOnError: true)!;
-        foreach (var theirs in silo.Where(service => !service.IsKeyedService && service.ImplementationType == type).ToList())
-            silo[silo.IndexOf(theirs)] = ServiceDescriptor.Singleton(theirs.ServiceType, services =>
-                services.GetRequiredService<IReminderTable>() is WriteOnceReminderTable table
-                    ? ours(services, table, type)
-                    : ActivatorUtilities.CreateInstance(services, type)
-            );
+        silo.TryAddSingleton<KnownSilos>();
+        silo.TryAddSingleton<ReminderShare>();
+        silo.TryAddSingleton<IReminderSilos, ReminderNotices>();
+        silo.TryAddSingleton<WriteOnceReminderTable>();
+        silo.TryAddSingleton<OrleansReminders>();
+        silo.TryAddSingleton<ReminderRouter>();
+        silo.TryAddSingleton<IReminderRegistry>(static services => services.GetRequiredService<ReminderRouter>());
+        silo.TryAddSingleton<SiloService<IReminderOwnerService>>();
+        silo.TryAddSingleton<SiloService<IReminderNoticeService>>();
+        silo.TryAddSingleton<SiloService<IFirstTickService>>();
+    }
+
+    /// <summary>Replaces the first registration of a service after a place.</summary>
+    private static void Replace<TService, TOurs>(IServiceCollection silo, int after)
+        where TOurs : TService
+    {
+        var (at, theirs) = silo.Index().First(each => each.Index > after && each.Item.ServiceType == typeof(TService));
+        silo[at] = ServiceDescriptor.Singleton(typeof(TService), services =>
+            services.GetRequiredService<Choice>().IsOurs
+                ? services.GetRequiredService(typeof(TOurs))
+                : theirs.ImplementationFactory?.Invoke(services) ?? ActivatorUtilities.CreateInstance(services, theirs.ImplementationType!)
+        );
     }
 
     private static Feature Of(IReminderTable table, IServiceProvider services) =>
         Feature.Of(
             FeatureKinds.Reminders,
             "",
-            (SettingNames.Provider, table is WriteOnceReminderTable ? SettingNames.OurProvider : table.GetType().Name),
+            (SettingNames.Provider, services.GetService<Choice>()?.IsOurs == true ? SettingNames.OurProvider : table.GetType().Name),
             (
                 nameof(ReminderOptions.MinimumReminderPeriod),
                 services.GetRequiredService<IOptions<ReminderOptions>>().Value.MinimumReminderPeriod
             )
         );
+
+    private sealed record Choice(bool IsOurs);
+
+    /// <summary>Starts and stops a wrapper of our table, as Orleans' service would.</summary>
+    private sealed class TableLifecycle(IReminderTable table) : ILifecycleParticipant<ISiloLifecycle>
+    {
+        public void Participate(ISiloLifecycle lifecycle) =>
+            lifecycle.Subscribe(nameof(TableLifecycle), ServiceLifecycleStage.RuntimeGrainServices, table.StartAsync, table.StopAsync);
+    }
 }

@@ -1,132 +1,135 @@
+using Actors.Protocol;
+using Actors.Protocol.Reminders;
 using Actors.Runtime;
-using Microsoft.Extensions.Logging;
-using Orleans.Services;
+using Actors.Server.Calls;
+using Actors.Server.Declarations;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
+using Orleans.Configuration;
 
 namespace Actors.Server.Reminders;
 
-/// <summary>Tells the owner of a reminder that another silo has changed it.</summary>
-/// <remarks>Orleans derives the address of a service from the full name of its interface: do not rename or move it.</remarks>
-[Alias("actors.reminder-notices")]
-internal interface IReminderNoticeService : IGrainService
+/// <summary>What the table needs of the silos.</summary>
+internal interface IReminderSilos
 {
-    /// <param name="due">The soonest tick that the changes have added or removed.</param>
-    [Alias("changed")]
-    Task OnChangedAsync(DateTime due);
+    /// <inheritdoc cref="ReminderShare.ConfirmAsync"/>
+    Task ConfirmAsync();
+
+    /// <summary>How many silos with the table come before this one. A silo that is not active yet is never the first.</summary>
+    Task<int> CountEarlierAsync(CancellationToken cancellationToken);
+
+    /// <summary>Tells the owner of a reminder of a change that this silo has made, or may have made.</summary>
+    /// <param name="key">The reminder.</param>
+    /// <param name="notice">The change.</param>
+    /// <param name="endsTicks">Whether to wait until no silo sends a tick of an earlier version. Otherwise the wait is short, and cannot
+    /// fail: an owner that is not reached finds the row by itself.</param>
+    /// <exception cref="TimeoutException">The owner has not confirmed that.</exception>
+    Task TellAsync(ReminderKey key, ChangeNotice notice, bool endsTicks);
+
+    /// <summary>Asks a node in the background to purge the logs of removed reminders. The sweep purges what it leaves.</summary>
+    void Purge(List<string> logs);
 }
 
-/// <inheritdoc cref="IReminderNoticeService"/>
-internal sealed class ReminderNoticeService(GrainId id, Silo silo, ILoggerFactory loggers, WriteOnceReminderTable table)
-    : GrainService(id, silo, loggers),
-        IReminderNoticeService
+/// <summary>The string key is the name of a node.</summary>
+[Alias(Class)]
+internal interface IReminderPurgeGrain : IGrainWithStringKey
 {
-    public Task OnChangedAsync(DateTime due)
-    {
-        if (table.IsNear(due))
-            table.Share?.ReadSoon();
-        return Task.CompletedTask;
-    }
+    const string Class = "actors.reminder-purge";
+
+    [Alias("purge")]
+    Task PurgeAsync(List<string> logs);
 }
 
-/// <summary>Tells silos to read their shares again, if this silo has changed a row behind their backs: as a copy, or as the owner that it
-/// was a moment ago. Orleans would notice only after minutes. Thread-safe.</summary>
-/// <param name="tell">Calls <see cref="IReminderNoticeService"/> at a silo.</param>
-/// <param name="time">The clock.</param>
-internal sealed class ReminderNotices(Func<SiloAddress, DateTime, Task> tell, TimeProvider time)
+/// <inheritdoc cref="IReminderSilos"/>
+internal sealed class ReminderNotices(IServiceProvider services, ReminderShare share, ILocalSiloDetails own, [OwnClock] TimeProvider time)
+    : IReminderSilos,
+        IDisposable
 {
-    /// <summary>A silo gets at most one notice in this time.</summary>
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ShortWait = TimeSpan.FromSeconds(1),
+        PauseMin = TimeSpan.FromMilliseconds(20),
+        PauseMax = TimeSpan.FromMilliseconds(500),
+        AttemptsMax = TimeSpan.FromMinutes(1);
 
-    /// <summary>For how long two silos may differ on the owner of a reminder.</summary>
-    private static readonly TimeSpan LagMax = TimeSpan.FromMinutes(1);
+    private volatile bool _isDisposed;
+    private int _isPurging;
 
-    private readonly Lock _lock = new();
+    private SiloService<IReminderOwnerService> Owner => field ??= services.GetRequiredService<SiloService<IReminderOwnerService>>();
 
-    /// <summary>For each owner whose rows this silo has changed lately: when it last did, and the soonest tick.</summary>
-    private readonly Dictionary<SiloAddress, (long At, DateTime Due)> _changed = [];
+    public Task ConfirmAsync() => share.ConfirmAsync();
 
-    /// <summary>The silos that are being told, and the soonest tick of which each has yet to hear.</summary>
-    private readonly Dictionary<SiloAddress, DateTime?> _telling = [];
-    private HashSet<SiloAddress> _silos = [];
-
-    /// <param name="owner">The owner of the reminder, as far as this silo knows.</param>
-    /// <param name="due">The reminder's next tick.</param>
-    /// <param name="isKnown">Whether that owner has made the change.</param>
-    public void OnChanged(SiloAddress owner, DateTime due, bool isKnown)
+    public async Task<int> CountEarlierAsync(CancellationToken cancellationToken)
     {
-        lock (_lock)
-        {
-            var soonest = _changed.TryGetValue(owner, out var last) && !IsOld(last.At) ? Min(last.Due, due) : due;
-            _changed[owner] = (time.GetTimestamp(), soonest);
-            if (!isKnown)
-                Tell(owner, due);
-        }
+        var silos = (await share.FindOwnersAsync(cancellationToken)).Silos.ToList();
+        return silos.FindIndex(silo => silo.Address.Equals(own.SiloAddress)) is >= 0 and var place ? place : silos.Count + 1;
     }
 
-    /// <summary>A new owner may have read its share before a change that this silo has made for the old one.</summary>
-    /// <param name="silos">Those that have the table now.</param>
-    public void OnSilos(HashSet<SiloAddress> silos)
+    public async Task TellAsync(ReminderKey key, ChangeNotice notice, bool endsTicks)
     {
-        lock (_lock)
-        {
-            (var joined, _silos) = (silos.Except(_silos).ToList(), silos);
-            foreach (var (owner, (at, due)) in _changed.ToList())
+        var telling = RepeatAsync(key, notice, endsTicks);
+        var wait = endsTicks ? services.GetRequiredService<IOptions<SiloMessagingOptions>>().Value.ResponseTimeout : ShortWait;
+        await ((Task)telling).WaitAsync(wait, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (endsTicks && telling is not { IsCompletedSuccessfully: true, Result: true })
+            throw new TimeoutException(
+                $"The change of reminder '{key.Name}' of grain {key.Grain} is stored, but the silo that ticks it has not answered, and may "
+                    + "still send a tick. Repeat the call."
+            );
+    }
+
+    public void Purge(List<string> logs)
+    {
+        var node = share.Owners.Active.FirstOrDefault(silo => silo.Manifest?.HasClass(IReminderPurgeGrain.Class) == true);
+        if (node is not null && Interlocked.Exchange(ref _isPurging, 1) == 0)
+            Detached.Run(async () =>
             {
-                if (IsOld(at) || !silos.Contains(owner))
-                    _changed.Remove(owner);
-                if (!IsOld(at))
-                    foreach (var silo in silos.Contains(owner) ? joined : [.. silos])
-                        Tell(silo, due);
-            }
-        }
+                await services
+                    .GetRequiredService<IGrainFactory>()
+                    .GetGrain<IReminderPurgeGrain>(node.Name)
+                    .PurgeAsync(logs)
+                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                await Task.Delay(ShortWait, time).ConfigureAwait(false);
+                Volatile.Write(ref _isPurging, 0);
+            });
     }
 
-    /// <summary>Ends the attempts.</summary>
-    public void Stop()
+    public void Dispose() => _isDisposed = true;
+
+    private async Task<bool> RepeatAsync(ReminderKey key, ChangeNotice notice, bool endsTicks)
     {
-        lock (_lock)
-            _silos = [];
-    }
-
-    private static DateTime Min(DateTime? one, DateTime other) => one < other ? one.Value : other;
-
-    private bool IsOld(long at) => time.GetElapsedTime(at) > LagMax;
-
-    private void Tell(SiloAddress silo, DateTime due)
-    {
-        var isRunning = _telling.TryGetValue(silo, out var untold);
-        _telling[silo] = Min(untold, due);
-        if (!isRunning)
-            Detached.Run(() => TellAsync(silo));
-    }
-
-    private async Task TellAsync(SiloAddress silo)
-    {
-        while (TakeUntold(silo) is { } due)
+        await Detached.FromCaller();
+        var (began, pauses) = (time.GetTimestamp(), new Backoff(PauseMin, PauseMax));
+        while (!_isDisposed && time.GetElapsedTime(began) < AttemptsMax)
         {
             try
             {
-                await tell(silo, due).ConfigureAwait(false);
+                if (
+                    share.Owners.OwnerOf(key.Grain) is { HasAnswered: true } owner
+                    && await TryTellAsync(owner, key, notice, endsTicks).ConfigureAwait(false)
+                )
+                    return true;
+                await share.ConfirmAsync().ConfigureAwait(false);
+                if (share.Owners is var owners && owners.OwnerOf(key.Grain) is null && (!endsTicks || share.AreExclusive(owners)))
+                    return true;
             }
             catch (Exception)
             {
-                // The silo is told again until it has left.
-                lock (_lock)
-                    Tell(silo, due);
+                // The owner is told again until it has left. The caller gets the timeout.
             }
-            await Task.Delay(Pause, time).ConfigureAwait(false);
+            await Task.Delay(pauses.Next(), time).ConfigureAwait(false);
         }
+        return false;
     }
 
-    private DateTime? TakeUntold(SiloAddress silo)
+    private async Task<bool> TryTellAsync(RunningSilo owner, ReminderKey key, ChangeNotice notice, bool endsTicks)
     {
-        lock (_lock)
-        {
-            var due = _silos.Contains(silo) ? _telling[silo] : null;
-            if (due is null)
-                _telling.Remove(silo);
-            else
-                _telling[silo] = null;
-            return due;
-        }
+        if (owner.Address.Equals(own.SiloAddress))
+            return await services.GetRequiredService<ReminderTicker>().OnChangedAsync(key, notice, endsTicks).ConfigureAwait(false);
+        if (Owner.RunsIn(owner.Manifest))
+            return await Owner
+                .At(owner.Address)
+                .OnChangedAsync(key.Grain, key.Name, notice.Replaced, notice.Version, notice.Due, endsTicks)
+                .ConfigureAwait(false);
+        var earlier = services.GetRequiredService<SiloService<IReminderNoticeService>>().At(owner.Address);
+        await earlier.OnChangedAsync(due: time.GetUtcNow().UtcDateTime).ConfigureAwait(false);
+        return true;
     }
 }

@@ -4,8 +4,8 @@ using Actors.Protocol.Node;
 using Actors.Protocol.Node.Admitting;
 using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
+using Actors.Protocol.Reminders;
 using Actors.Runtime;
-using Actors.Server.Sharing;
 using Microsoft.Extensions.Logging;
 using Head = System.Collections.Generic.KeyValuePair<Actors.Protocol.Register.RegisterKey, Actors.Protocol.Register.AcceptorState>;
 
@@ -44,8 +44,7 @@ internal sealed partial class ReminderRanges(
 
     private readonly LogThrottle _throttle = new(logs.Time);
 
-    /// <summary>Makes a read, and waits some time for a quorum. Orleans reads the table when a silo starts, perhaps before the other silos
-    /// have started. If that failed, Orleans would retry only half a minute later, and no reminder would be due until then.</summary>
+    /// <summary>Makes a read, and waits some time for a quorum: a silo may start before the others.</summary>
     public Task<T> RetryAsync<T>(Func<CancellationToken, Task<T>> read, CancellationToken cancellationToken)
     {
         var began = logs.Time.GetTimestamp();
@@ -102,6 +101,32 @@ internal sealed partial class ReminderRanges(
                 }
             }
         );
+
+    /// <summary>Reads about one page of a class from a hash on, and returns the hash up to which it has read all rows.</summary>
+    public async Task<uint> ReadFromAsync(string section, uint first, RowTaker take, CancellationToken cancellationToken)
+    {
+        var prefix = KeySpace.Log + section;
+        var page = await ReadPageAsync(
+                new(RangeKind.Heads, prefix, new(ReminderLogNames.PlaceIn(prefix, first)), int.MaxValue),
+                cancellationToken
+            )
+            .ConfigureAwait(false);
+        // The page may end among the reminders of one grain.
+        var open = page.Upto is { } upto ? ReminderLogNames.HashAt(upto.Value.AsSpan(prefix.Length)) : (uint?)null;
+        if (open <= first)
+        {
+            await ReadAsync(section, [new(first, first)], take, cancellationToken).ConfigureAwait(false);
+            return first;
+        }
+        var end = open is null ? null : ReminderLogNames.PlaceIn(prefix, open.Value);
+        await TakeAsync(
+                page.Registers.Where(head => end is null || string.CompareOrdinal(head.Key.Value, end) < 0),
+                take,
+                cancellationToken
+            )
+            .ConfigureAwait(false);
+        return open - 1 ?? uint.MaxValue;
+    }
 
     private static string LogOf(Head head) => SlotKey.TrySplit(head.Key, out var log, out _) ? log.ToString() : head.Key.Value;
 

@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Buffers.Binary;
 using System.Globalization;
 using Actors.Protocol.Register;
+using Actors.Protocol.Reminders;
 
 namespace Actors.Server.Reminders;
 
@@ -14,6 +15,14 @@ namespace Actors.Server.Reminders;
 internal sealed record ReminderRow(GrainId Grain, string Name, Schedule Schedule, long Version, bool IsNew)
 {
     private const byte Form = 1;
+
+    /// <inheritdoc cref="TickPlan" path="/param[@name='Done']"/>
+    public TimeSpan Done { get; init; }
+
+    /// <inheritdoc cref="TickPlan" path="/param[@name='Attempts']"/>
+    public int Attempts { get; init; }
+
+    public TickPlan Plan => new(Version, new(Schedule.StartAt.Ticks), Schedule.Period, IsNew, Done, Attempts);
 
     public string ETag => Version.ToString(CultureInfo.InvariantCulture);
 
@@ -36,7 +45,15 @@ internal sealed record ReminderRow(GrainId Grain, string Name, Schedule Schedule
         var period = new TimeSpan(BinaryPrimitives.ReadInt64BigEndian(input.ReadExactly(sizeof(long))));
         var type = new GrainType(input.ReadBytes(RegisterValue.MaxBytes).ToArray());
         var grain = new GrainId(type, new IdSpan(input.ReadBytes(RegisterValue.MaxBytes).ToArray()));
-        return new(grain, input.ReadText(RegisterValue.MaxBytes), new(new(start, (DateTimeKind)kind), period), version, isNew);
+        var row = new ReminderRow(
+            grain,
+            input.ReadText(RegisterValue.MaxBytes),
+            new(new(start, (DateTimeKind)kind), period),
+            version,
+            isNew
+        );
+        // Release 0.9 neither writes nor reads the rest.
+        return input.AtEnd ? row : row with { Done = new(input.ReadNumber()), Attempts = (int)input.ReadNumber() };
     }
 
     public ReadOnlyMemory<byte> Encode()
@@ -52,18 +69,17 @@ internal sealed record ReminderRow(GrainId Grain, string Name, Schedule Schedule
         output.WriteBytes(Grain.Type.AsSpan());
         output.WriteBytes(Grain.Key.AsSpan());
         output.WriteText(Name);
+        if (Done > TimeSpan.Zero || Attempts > 0)
+        {
+            output.WriteNumber(Done.Ticks);
+            output.WriteNumber(Attempts);
+        }
         return output.WrittenSpan.ToArray();
     }
 
     /// <summary>When it is due next, in UTC. A first tick that is overdue keeps its time.</summary>
-    public DateTime NextTick(DateTime now)
-    {
-        var (start, period) = (DateTime.SpecifyKind(Schedule.StartAt, DateTimeKind.Utc), Schedule.Period);
-        if (start >= now || IsNew || period <= TimeSpan.Zero)
-            return start;
-        var left = TimeSpan.FromTicks(period.Ticks - ((now - start).Ticks % period.Ticks));
-        return left < DateTime.MaxValue - now ? now + left : DateTime.SpecifyKind(DateTime.MaxValue, DateTimeKind.Utc);
-    }
+    public DateTime NextTick(DateTime now) =>
+        new(Math.Min((IsNew ? Plan.Start : Plan.After(new(now.Ticks - 1))).Ticks, DateTime.MaxValue.Ticks), DateTimeKind.Utc);
 
     public ReminderEntry ToEntry() =>
         new()
@@ -75,6 +91,9 @@ internal sealed record ReminderRow(GrainId Grain, string Name, Schedule Schedule
             ETag = ETag,
         };
 }
+
+/// <summary>Names a reminder.</summary>
+internal readonly record struct ReminderKey(GrainId Grain, string Name);
 
 /// <summary>When a reminder is due: first at <paramref name="StartAt"/>, then every <paramref name="Period"/>.</summary>
 internal sealed record Schedule(DateTime StartAt, TimeSpan Period);

@@ -1,4 +1,4 @@
-using Actors.Server.Sharing;
+using Actors.Protocol.Reminders;
 
 namespace Actors.Server.Reminders;
 

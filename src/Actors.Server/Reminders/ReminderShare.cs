@@ -1,163 +1,127 @@
+using Actors.Protocol.Reminders;
 using Actors.Runtime;
-using Actors.Server.Calls;
+using Actors.Server.Declarations;
 using Actors.Server.Sharing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
-using Orleans.Reminders;
 
 namespace Actors.Server.Reminders;
 
-/// <summary>Keeps the <see cref="ReminderOwners"/> up to date, from its first use on, and tells when the share of this silo may have
-/// changed.</summary>
-internal sealed class ReminderShare : IDisposable
+/// <summary>The <see cref="ReminderOwners"/> by the latest membership that this silo knows, and its <see cref="ShareLease"/>.
+/// Thread-safe.</summary>
+/// <param name="services">Those of the silo, which needs the reminders. So its own parts are looked up later.</param>
+internal sealed class ReminderShare(IServiceProvider services, KnownSilos known, ILocalSiloDetails own, [OwnClock] TimeProvider time)
 {
-    /// <summary>Changes of the table are gathered for so long, because Orleans then reads the whole share.</summary>
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan AnswerMax = TimeSpan.FromSeconds(10);
 
-    /// <summary>After a read of the share, the next one waits for as long as it took, up to this time.</summary>
-    private static readonly TimeSpan RestMax = TimeSpan.FromSeconds(10);
-
-    private readonly IServiceProvider _services;
-    private readonly ReminderNotices _notices;
-    private readonly TimeProvider _time;
-    private readonly SiloAddress _own;
-    private readonly Lazy<Task> _ready;
-    private readonly ITimer _timer;
-
-    /// <summary>Delays the read after a silo has joined, whose own read should not queue behind those of all others. Meanwhile
-    /// <see cref="TickDelivery"/> drops the ticks that have moved.</summary>
-    private readonly ITimer _shrunk;
+    private readonly long _began = time.GetTimestamp();
     private readonly Lock _lock = new();
-    private volatile ReminderOwners _owners = new([], "", new());
-    private int _isGathering;
+    private readonly ShareLease _lease = new();
+    private (ClusterMembershipSnapshot? Members, SiloView? View) _source;
+    private ReminderOwners? _owners;
+    private Task _confirming = Task.CompletedTask;
+    private Task? _next;
 
-    // Orleans discards the result of a read when it begins another one, so a large share would never be scheduled.
-    private int _reads;
-    private (long Ended, TimeSpan Pause) _lastRead;
+    /// <summary>The time of a monotonic clock.</summary>
+    public TimeSpan Elapsed => time.GetElapsedTime(_began);
 
-    public ReminderShare(IServiceProvider services, KnownSilos silos, ILocalSiloDetails own, [OwnClock] TimeProvider time)
+    /// <summary>The same object until the active silos change.</summary>
+    public ReminderOwners Owners
     {
-        (_services, _own, _time) = (services, own.SiloAddress, time);
-        _timer = Detached.Timer(time, OnGathered, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
-        _shrunk = Detached.Timer(time, () => Notify(mayRest: true), Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
-        _notices = new(
-            (silo, due) => services.GetRequiredService<SiloService<IReminderNoticeService>>().At(silo).OnChangedAsync(due),
-            time
-        );
-        _ready = new(() =>
+        get
         {
-            silos.Follow(Change);
-            return silos.Ready;
-        });
+            lock (_lock)
+            {
+                var (members, view) = (Membership.CurrentSnapshot, known.Current);
+                if (!ReferenceEquals(members, _source.Members) || !ReferenceEquals(view, _source.View))
+                    Follow(members, view);
+                return _owners!;
+            }
+        }
     }
 
-    /// <summary>Other reminders may be those of this silo now.</summary>
-    public event Action? Changed;
+    /// <summary>What the lease says now. A caller that acts on it reads the <see cref="Owners"/> afterwards.</summary>
+    public (bool IsHeld, bool IsAging) Lease
+    {
+        get
+        {
+            lock (_lock)
+                return Elapsed is var now ? (_lease.IsHeld(now), _lease.IsAging(now)) : default;
+        }
+    }
 
-    private TimeProvider Calendar => field ??= _services.GetRequiredKeyedService<TimeProvider>(ReminderTimeProviderNames.Reminders);
+    private IClusterMembershipService Membership => field ??= services.GetRequiredService<IClusterMembershipService>();
+
+    /// <summary>Whether these are the present owners, and all earlier ones have stopped.</summary>
+    public bool AreExclusive(ReminderOwners owners)
+    {
+        lock (_lock)
+            return owners == Owners && _lease.IsExclusive(Elapsed);
+    }
 
     /// <summary>The owners, once a silo that starts knows the others.</summary>
-    public async Task<ReminderOwners> FindOwnersAsync(CancellationToken cancellationToken)
+    public async ValueTask<ReminderOwners> FindOwnersAsync(CancellationToken cancellationToken)
     {
-        await _ready.Value.WaitAsync(cancellationToken);
-        return _owners;
+        await known.Ready.WaitAsync(cancellationToken);
+        return Owners;
     }
 
-    /// <summary>Whether this silo ticks the reminders of a grain now.</summary>
-    public bool Ticks(GrainId grain) => _owners.Ticks(_own, grain);
-
-    /// <summary>How many silos with the table come before this one. A silo that is not active yet is never the first.</summary>
-    public async Task<int> CountEarlierAsync(CancellationToken cancellationToken)
+    /// <summary>Reads the membership after this call has begun, and so renews the lease. Callers share a read.</summary>
+    /// <exception cref="SiloUnavailableException">This silo has been declared dead.</exception>
+    /// <exception cref="TimeoutException">The membership does not answer.</exception>
+    public Task ConfirmAsync()
     {
-        var silos = (await FindOwnersAsync(cancellationToken)).Silos.ToList();
-        return silos.FindIndex(silo => silo.Address.Equals(_own)) is >= 0 and var place ? place : silos.Count + 1;
-    }
-
-    /// <summary>Runs Orleans' read of the share. If the read fails, Orleans is asked for another one.</summary>
-    public async Task ReadAsync(Func<ReminderSelection, Task> read, CancellationToken cancellationToken)
-    {
-        await FindOwnersAsync(cancellationToken);
-        var (began, isRead) = (_time.GetTimestamp(), false);
-        ReminderSelection share;
         lock (_lock)
-            (share, _reads) = (_owners.ShareOf(_own), _reads + 1);
+            return _next ??= ConfirmAfterAsync(_confirming);
+    }
+
+    private async Task ConfirmAfterAsync(Task earlier)
+    {
+        await Detached.FromCaller();
+        await earlier.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
+        lock (_lock)
+            (_confirming, _next) = (_next!, null);
+        var asked = Elapsed;
+        using var deadline = new CancellationTokenSource(AnswerMax, time);
         try
         {
-            await read(share);
-            isRead = true;
+            var table = await services
+                .GetRequiredService<IMembershipTable>()
+                .ReadRowAsync(own.SiloAddress, deadline.Token)
+                .WaitAsync(deadline.Token);
+            if (table.TryGet(own.SiloAddress)?.Item1.Status is null or SiloStatus.Dead)
+                throw new SiloUnavailableException($"Silo {own.SiloAddress} has been declared dead, so it changes and ticks no reminder.");
+            if (Membership.CurrentSnapshot.Version.Value < table.Version.Version)
+                await Membership.Refresh(new(table.Version.Version), deadline.Token);
         }
-        finally
+        catch (OperationCanceledException exception)
         {
-            var took = _time.GetElapsedTime(began);
-            lock (_lock)
-                (_reads, _lastRead) = (_reads - 1, (_time.GetTimestamp(), took < RestMax ? took : RestMax));
-            if (!isRead)
-                ReadSoon();
+            throw new TimeoutException("The membership does not answer, so this silo cannot tell which reminders are its own.", exception);
         }
-    }
-
-    /// <summary>This silo has set or removed a row.</summary>
-    /// <param name="grain">The reminder's grain.</param>
-    /// <param name="row">The reminder that it has set, replaced or removed; null if that is unknown.</param>
-    /// <param name="isScheduled">Whether Orleans' service on this silo has made the change.</param>
-    public void OnChanged(GrainId grain, ReminderRow? row, bool isScheduled)
-    {
-        var now = Calendar.GetUtcNow().UtcDateTime;
-        if (_owners.OwnerOf(grain)?.Address is { } owner)
-            _notices.OnChanged(owner, row?.NextTick(now) ?? now, isKnown: isScheduled && owner.Equals(_own));
-    }
-
-    /// <summary>Has Orleans read the share after a short pause. By itself, it would notice a change of another silo only after
-    /// minutes.</summary>
-    public void ReadSoon()
-    {
-        if (Interlocked.Exchange(ref _isGathering, 1) == 0)
-            _timer.Change(Pause, Timeout.InfiniteTimeSpan);
-    }
-
-    public void Dispose()
-    {
-        _notices.Stop();
-        _timer.Dispose();
-        _shrunk.Dispose();
-    }
-
-    private void OnGathered()
-    {
-        Volatile.Write(ref _isGathering, 0);
-        Notify(mayRest: true);
-    }
-
-    /// <summary>Has Orleans read the share: now, or after the read that is under way.</summary>
-    private void Notify(bool mayRest)
-    {
-        bool waits;
         lock (_lock)
-            waits = _reads > 0 || (mayRest && _time.GetElapsedTime(_lastRead.Ended) < _lastRead.Pause);
-        if (waits)
-            ReadSoon();
-        else
-            Changed?.Invoke();
+            _lease.OnConfirmed(asked);
     }
 
-    private void Change(SiloView view)
+    private void Follow(ClusterMembershipSnapshot members, SiloView view)
     {
-        bool mayHaveGrown;
-        lock (_lock)
-        {
-            var owners = _owners;
-            _owners = new(
-                view.Silos,
-                _services.GetRequiredService<IOptions<ClusterOptions>>().Value.ServiceId,
-                _services.GetRequiredService<IOptions<ConsistentRingOptions>>().Value
-            );
-            _notices.OnSilos([.. _owners.Silos.Select(static silo => silo.Address)]);
-            mayHaveGrown = _owners.MayGiveMoreTo(_own, owners);
-        }
-        if (mayHaveGrown)
-            Notify(mayRest: false);
-        else
-            _shrunk.Change(RestMax, Timeout.InfiniteTimeSpan);
+        _source = (members, view);
+        var told = view.Silos.ToDictionary(silo => silo.Address);
+        List<RunningSilo> active =
+        [
+            .. from member in members.Members.Values
+            where member.Status == SiloStatus.Active
+            orderby member.SiloAddress
+            select told.GetValueOrDefault(member.SiloAddress) ?? new(member.Name, member.SiloAddress, Manifest: null, Declaration: null),
+        ];
+        if (_owners?.Active.SequenceEqual(active) == true)
+            return;
+        _owners = new(
+            active,
+            services.GetRequiredService<IOptions<ClusterOptions>>().Value.ServiceId,
+            services.GetRequiredService<IOptions<ConsistentRingOptions>>().Value
+        );
+        // A predecessor has left this silo its port.
+        _lease.OnOwnersChanged(Elapsed, isAlone: members.Members.Keys.All(silo => silo.Endpoint.Equals(own.SiloAddress.Endpoint)));
     }
 }

@@ -1,5 +1,6 @@
 using Actors.GrainState.Versions;
 using Actors.Infrastructure;
+using Actors.Protocol.Reminders;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
@@ -13,23 +14,22 @@ namespace Actors.Server.Reminders;
 /// <remarks>All calls throw <see cref="RegisterException"/> if there is no answer.</remarks>
 internal sealed class ReminderStore : IDisposable
 {
+    /// <summary>Each read of a grain's reminders passes its removed ones. So many of them do not wait for the sweep.</summary>
+    public const int RemovedMax = 128;
+
+    private const int PurgedMax = 10_000;
+
+    private readonly IReminderSilos _silos;
     private readonly ReminderRows _rows;
     private readonly ReminderRanges _ranges;
     private readonly ReminderConversion _conversion;
-    private readonly Func<ReminderShare?> _share;
+    private readonly ReminderLogNames _names;
 
     /// <param name="services">Those of the silo.</param>
     /// <param name="serviceId">Names the table.</param>
     /// <param name="isOnlyShown">Whether this silo opens the table for an operator.</param>
-    /// <param name="share">Returns what is told of changes; null if Orleans' service does not tick this table by shares.</param>
     /// <param name="countEarlier">Returns how many silos have their turns to convert before this one.</param>
-    public ReminderStore(
-        IServiceProvider services,
-        string serviceId,
-        bool isOnlyShown,
-        Func<ReminderShare?> share,
-        Func<CancellationToken, Task<int>> countEarlier
-    )
+    public ReminderStore(IServiceProvider services, string serviceId, bool isOnlyShown, Func<CancellationToken, Task<int>> countEarlier)
     {
         var (logs, registers) = (services.GetRequiredService<GrainLogs>(), services.GetRequiredService<SiloRegisters>().Registers);
         var (names, callTime) = (
@@ -37,10 +37,11 @@ internal sealed class ReminderStore : IDisposable
             services.GetRequiredService<IOptions<WriteOnceOptions>>().Value.CallTime
         );
         var lane = new AdmissionLane(registers.Gate, callTime, $"Reminders of '{serviceId}'");
-        _rows = new(logs, names, lane, callTime.Timeout);
+        _silos = services.GetRequiredService<IReminderSilos>();
+        _rows = new(logs, names, lane, callTime.Timeout, _silos.ConfirmAsync);
         _ranges = new(registers, logs, names, lane, services.GetRequiredService<ILogger<ReminderRanges>>());
         _conversion = new(services, serviceId, _ranges, isOnlyShown, countEarlier);
-        _share = share;
+        _names = names;
     }
 
     /// <summary>Waits until all reminders have rows, and some time for a quorum.</summary>
@@ -68,58 +69,45 @@ internal sealed class ReminderStore : IDisposable
     public async Task ReadAsync(ReminderSelection selection, Action<ReminderRow> take, CancellationToken cancellationToken)
     {
         await OpenAsync(cancellationToken).ConfigureAwait(false);
+        List<string> removed = [];
         await _ranges.ReadAsync(selection, TakeSelected, cancellationToken).ConfigureAwait(false);
+        if (removed.Count >= RemovedMax)
+            _silos.Purge(removed);
 
         void TakeSelected(string log, ReminderRow? row)
         {
             if (row is not null && selection.Has(row.Grain))
                 take(row);
+            else if (row is null && selection.Grain is not null && removed.Count < PurgedMax)
+                removed.Add(log);
         }
     }
 
-    /// <param name="row">The reminder.</param>
-    /// <param name="isScheduled">Whether Orleans' service on this silo makes the change.</param>
-    /// <param name="token">Ends the wait.</param>
-    public async Task SetAsync(ReminderRow row, bool isScheduled, CancellationToken token)
+    /// <summary>The rows of one page, and the hash up to which these are all.</summary>
+    public async Task<(List<ReminderRow> Rows, uint Last)> ReadAsync(PageRead page, CancellationToken cancellationToken)
     {
-        await ChangeAsync(row.Grain, () => _rows.SetAsync(row, token), isScheduled, token).ConfigureAwait(false);
-        _share()?.OnChanged(row.Grain, row, isScheduled);
+        var (rows, section) = (new List<ReminderRow>(), _names.SectionOf(GrainType.Create(page.Class)));
+        await OpenAsync(cancellationToken).ConfigureAwait(false);
+        return (rows, await _ranges.ReadFromAsync(section, page.First, Take, cancellationToken).ConfigureAwait(false));
+
+        void Take(string log, ReminderRow? row)
+        {
+            if (row is not null)
+                rows.Add(row);
+        }
     }
 
-    /// <summary>Removes a reminder if it has a version. If there is none, no registration that has failed can still take effect.</summary>
-    public Task<bool> RemoveAsync(GrainId grain, string name, long? version, bool isScheduled, CancellationToken token) =>
-        ChangeAsync(grain, () => _rows.RemoveAsync(grain, name, version, token), isScheduled, token);
+    /// <summary>The single rows, once all reminders have one.</summary>
+    public async ValueTask<ReminderRows> RowsAsync(CancellationToken cancellationToken)
+    {
+        await OpenAsync(cancellationToken).ConfigureAwait(false);
+        return _rows;
+    }
 
     /// <summary>A removal that matches no version. A failed registration may have left a vote, which a read does not show.</summary>
-    public Task SettleAsync(GrainId grain, string name, CancellationToken cancellationToken) =>
-        RemoveAsync(grain, name, version: -1, isScheduled: false, cancellationToken);
-
-    /// <summary>Notes the first tick of a reminder if it has a version.</summary>
-    public async Task NoteTickAsync(GrainId grain, string name, long version)
-    {
-        await OpenAsync(CancellationToken.None).ConfigureAwait(false);
-        await _rows.NoteTickAsync(grain, name, version).ConfigureAwait(false);
-    }
+    /// <returns>The reminder, if there is one.</returns>
+    public async Task<ReminderRow?> SettleAsync(GrainId grain, string name, CancellationToken token) =>
+        await (await RowsAsync(token).ConfigureAwait(false)).RemoveAsync(grain, name, version: null, token).ConfigureAwait(false);
 
     public void Dispose() => _conversion.Dispose();
-
-    /// <summary>Makes a change that returns the reminder that it has replaced or removed, and tells that reminder's owner.</summary>
-    /// <returns>Whether there was such a reminder.</returns>
-    private async Task<bool> ChangeAsync(GrainId grain, Func<Task<ReminderRow?>> change, bool isScheduled, CancellationToken token)
-    {
-        await OpenAsync(token).ConfigureAwait(false);
-        try
-        {
-            if (await change().ConfigureAwait(false) is not { } before)
-                return false;
-            _share()?.OnChanged(grain, before, isScheduled);
-            return true;
-        }
-        catch (Exception exception) when (exception is not (ArgumentException or UnknownOutcomeException { IsOverloaded: true }))
-        {
-            // The change may have won, and Orleans takes it for failed.
-            _share()?.OnChanged(grain, row: null, isScheduled: false);
-            throw;
-        }
-    }
 }

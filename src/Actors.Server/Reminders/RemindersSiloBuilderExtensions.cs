@@ -1,6 +1,4 @@
-using Actors.Infrastructure;
 using Actors.Providers;
-using Actors.Server.Calls;
 using Actors.Server.Node;
 using Actors.Server.Node.Start;
 using Actors.Server.Reminders;
@@ -28,7 +26,7 @@ public static class RemindersSiloBuilderExtensions
     /// <summary>
     /// Keeps the reminders of grains in the registers of the silos themselves, so that they outlive any of them, without a database. Needs
     /// <c>UseWriteOnce</c> or <c>AddWriteOnce</c> in the same silo. Each silo reads only its share of them, and keeps only
-    /// those in memory that are due soon. The first tick of a reminder is never skipped, however late it is.
+    /// those in memory that are due soon. No tick is skipped: several missed ones come late, as one.
     /// Silos without this call take no share of the reminders, and their grains use those of the others.
     /// <code>
     /// silo.UseWriteOnce(...).UseWriteOnceReminders();
@@ -39,21 +37,15 @@ public static class RemindersSiloBuilderExtensions
     {
         builder.AddReminders();
         builder.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IConfigurationValidator, RegistersValidator>());
-        ProviderClaim.Make(builder.Services, Kind, null, Demand.Ours, _ => Register(builder));
+        ProviderClaim.Make(builder.Services, Kind, null, Demand.Ours, claim => Register(builder, claim));
         return builder;
     }
 
-    private static void Register(ISiloBuilder builder)
+    private static void Register(ISiloBuilder builder, ProviderClaim claim)
     {
         SteadyClock.Add(builder.Services, ReminderTimeProviderNames.Reminders);
-        builder.Services.AddSingleton<WriteOnceReminderTable>();
+        ReminderFeature.AddService(builder.Services, claim);
         builder.Services.AddSingleton<IReminderTable>(services => services.GetRequiredService<WriteOnceReminderTable>());
-        ReminderFeature.Share(builder.Services);
         MachineStart.Add(builder.Services, services => services.GetRequiredService<WriteOnceReminderTable>().Store.OpenAsync);
-        builder.Services.AddSiloService<IReminderNoticeService, ReminderNoticeService>();
-        builder.Services.AddSiloService<IFirstTickService, FirstTickService>();
-        builder.Services.AddSingleton<TickProblems>();
-        builder.Services.AddSingleton<IProblemSource>(services => services.GetRequiredService<TickProblems>());
-        TickDelivery.Add(builder.Services);
     }
 }

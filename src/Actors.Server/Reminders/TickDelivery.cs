@@ -1,177 +1,128 @@
+using System.Collections.Concurrent;
 using System.Runtime.ExceptionServices;
-using Actors.Server.Calls;
-using Actors.Server.Timelines;
+using Actors.Protocol.Reminders;
+using Actors.Runtime;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.DependencyInjection.Extensions;
-using Microsoft.Extensions.Hosting;
-using Orleans.Serialization.Invocation;
+using Microsoft.Extensions.Logging;
+using Orleans.GrainReferences;
+using Orleans.Metadata;
 
 namespace Actors.Server.Reminders;
 
-/// <summary>
-/// Brings the ticks of reminders to their grains. Orleans sends a tick once: if the call fails, the tick is lost, and the next one may be a
-/// year away. So a first tick is repeated until it succeeds, or <see cref="TickReceipt"/> reports that its handler has begun. A later tick
-/// is repeated only after a rejection, until the grain has another silo.
-/// </summary>
-internal sealed class TickDelivery(
-    WriteOnceReminderTable table,
-    TickProblems problems,
-    LateTicks late,
+/// <summary>Makes one attempt to bring a tick to its grain, and finds out whether the handler has run: see
+/// <see cref="TickReceipt"/>.</summary>
+internal sealed partial class TickDelivery(
     IServiceProvider silo,
-    IHostApplicationLifetime process,
-    [OwnClock] TimeProvider time
-) : IOutgoingGrainCallFilter
+    OrleansReminders orleans,
+    ILocalSiloDetails own,
+    [OwnClock] TimeProvider time,
+    ILogger<TickDelivery> logger
+)
 {
-    /// <summary>Stays on the scheduler of Orleans' reminder service, which is the sender of each repeat.</summary>
-    private const ConfigureAwaitOptions Quietly = ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext;
+    /// <summary>A handler without a report for so long has lost its silo.</summary>
+    private static readonly TimeSpan SilenceMax = 3 * TickReceipt.ReportPeriod;
 
-    private static readonly TimeSpan PauseMin = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan LookPeriod = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>The last pause of a later tick. With those before it, the other silos have a minute to find a dead one.</summary>
-    private static readonly TimeSpan LaterPauseMax = TimeSpan.FromSeconds(32);
+    private readonly ConcurrentDictionary<long, Handler> _handlers = [];
+    private readonly GrainInterfaceType _remindable = silo.GetRequiredService<GrainInterfaceTypeResolver>()
+        .GetGrainInterfaceType(typeof(IRemindable));
+    private readonly LogThrottle _throttle = new(time);
+    private long _attempts;
 
-    private static readonly TimeSpan FirstPauseMax = TimeSpan.FromMinutes(5);
+    private GrainReferenceActivator References => field ??= silo.GetRequiredService<GrainReferenceActivator>();
 
-    private static readonly TimeSpan NoteWaitMax = TimeSpan.FromSeconds(5);
-
-    /// <summary>Comes before the application's filters, so that it sees their exceptions, and each repeat passes them.</summary>
-    public static void Add(IServiceCollection silo)
+    /// <summary>Sends the tick before it yields.</summary>
+    /// <param name="step">The tick.</param>
+    /// <param name="stopping">Ends the wait for a handler that has outlasted the response timeout.</param>
+    /// <returns>The outcome, and the name of the exception.</returns>
+    public async Task<(TickOutcome Outcome, string? Cause)> SendAsync(TickStep<ReminderKey> step, CancellationToken stopping)
     {
-        silo.TryAddSingleton<LateTicks>();
-        var drill = silo.FirstOrDefault(static service => !service.IsKeyedService && service.ImplementationType == typeof(DrillCalls));
-        silo.Insert(drill is null ? 0 : silo.IndexOf(drill) + 1, ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, TickDelivery>());
-    }
-
-    /// <summary>Whether Orleans has rejected the call, or the activation has failed because its fence or state read was shed.</summary>
-    public static bool IsRejection(Exception exception) =>
-        exception is OrleansMessageRejectionException
-        || (exception.InnerException ?? exception) is UnknownOutcomeException { IsOverloaded: true };
-
-    public Task Invoke(IOutgoingGrainCallContext context)
-    {
-        if (context.Request.GetInterfaceType() != typeof(IRemindable))
-            return context.Invoke();
-        if (context.SourceId?.IsSystemTarget() != true)
-            return SendLaterAsync(context);
-        // Orleans goes on ticking a reminder that has moved to another silo, until it has read the share again.
-        if (table.Share?.Ticks(context.TargetId) == false && context.SourceContext?.GrainInstance is IReminderService)
-        {
-            context.Response = Response.Completed;
-            return Task.CompletedTask;
-        }
-        return table.FirstTicks.Find(context.TargetId, (string)context.Request.GetArgument(0)!) is { IsDelivered: false } first
-            ? SendFirstAsync(context, first, StatusOf(context).Period)
-            : SendLaterAsync(context);
-    }
-
-    private static TickStatus StatusOf(IOutgoingGrainCallContext tick) => (TickStatus)tick.Request.GetArgument(1)!;
-
-    private async Task SendFirstAsync(IOutgoingGrainCallContext context, FirstTick first, TimeSpan period)
-    {
+        var (key, plan, began, handler) = (step.Tick.Key, step.Plan, time.GetTimestamp(), new Handler());
+        var status = new TickStatus(new(plan.Start.Ticks, DateTimeKind.Utc), plan.Period, new(step.Sent.Ticks, DateTimeKind.Utc));
+        // A filter may throw after the handler. A report of each success would double the messages.
+        var mark = new TickMark((-2 * ++_attempts) - (plan.IsNew || step.Tick.Failures > 0 ? 1 : 0), own.SiloAddress);
+        _handlers[mark.Number] = handler;
         try
         {
-            await RepeatAsync(context, first, period > TimeSpan.Zero && period < FirstPauseMax ? period : FirstPauseMax);
+            mark.Set(key.Grain);
+            orleans.OnSending(key, status, step.Sent - plan.Latest(step.Sent));
+            await ((IRemindable)References.CreateReference(key.Grain, _remindable)).ReceiveReminder(
+                key.Name,
+                status,
+                CancellationToken.None
+            );
+            orleans.OnCompleted(key, status);
+            return (TickOutcome.Delivered, null);
+        }
+        catch (Exception exception)
+        {
+            orleans.OnFailed(key, status, exception);
+            // The next tick stands for this one, if the silo dies after that.
+            while (
+                exception is TimeoutException
+                && Runs(handler)
+                && time.GetElapsedTime(began) < plan.Period
+                && !stopping.IsCancellationRequested
+            )
+                await Task.Delay(LookPeriod, time, CancellationToken.None);
+            var isLost = exception is TimeoutException or OrleansMessageRejectionException;
+            if (handler.HasEnded || (Runs(handler) && exception is not OrleansMessageRejectionException))
+            {
+                LogFailed(key.Name, key.Grain, exception);
+                return (TickOutcome.Delivered, null);
+            }
+            if (_throttle.IsDue($"{key.Grain.Type}"))
+                LogRepeated(key.Name, key.Grain, exception);
+            return (isLost ? TickOutcome.Lost : TickOutcome.Refused, exception.GetType().Name);
         }
         finally
         {
-            problems.Forget(first);
-            // Orleans schedules the next tick, and deactivates the grains of a stopping silo, only when the call has ended. So a slow note
-            // continues in the background.
-            if (first.IsDelivered)
-                await table
-                    .NoteTickAsync(first.Grain, first.Name, first.Version)
-                    .WaitAsync(period > TimeSpan.Zero && period / 10 < NoteWaitMax ? period / 10 : NoteWaitMax, time)
-                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            _handlers.TryRemove(mark.Number, out _);
         }
     }
 
-    private async Task RepeatAsync(IOutgoingGrainCallContext context, FirstTick first, TimeSpan pauseMax)
+    /// <inheritdoc cref="IFirstTickService"/>
+    public void OnReport(long report)
     {
-        var mark = new FirstTickMark(first.Version, silo.GetRequiredService<ILocalSiloDetails>().SiloAddress);
-        using var delivery = late.Follow(StatusOf(context), first.DueAt);
-        for (var pause = PauseMin; ; pause = 2 * pause < pauseMax ? 2 * pause : pauseMax)
-        {
-            try
-            {
-                mark.Set(first.Grain);
-                context.Response = null;
-                await context.Invoke();
-                // A filter may answer with an exception instead of throwing it.
-                if (context.Response?.Exception is { } answer)
-                    ExceptionDispatchInfo.Throw(answer);
-                first.IsDelivered = true;
-                return;
-            }
-            catch (Exception exception)
-            {
-                // A rejection is never the handler's. If the handler has begun, its silo has died since.
-                if (IsRejection(exception))
-                    first.HasBegun = false;
-                else if (first.HasBegun)
-                {
-                    first.IsDelivered = true;
-                    throw;
-                }
-                problems.OnFailed(first, exception);
-                delivery.OnLate();
-            }
-            var isOwed = await IsOwedAfterAsync(first, pause);
-            first.IsDelivered = first.HasBegun;
-            if (!isOwed || first.IsDelivered)
-            {
-                context.Response = Response.Completed;
-                return;
-            }
-        }
+        if (!_handlers.TryGetValue(-Math.Abs(report), out var handler))
+            return;
+        if (report > 0)
+            handler.HasEnded = true;
+        else
+            Volatile.Write(ref handler.RanAt, time.GetTimestamp());
     }
 
-    /// <summary>Pauses, and goes on until the table answers: without a quorum, most repeats would only fill the log. False if the reminder
-    /// was removed or set again, if another silo owns it, or if this one stops.</summary>
-    private async Task<bool> IsOwedAfterAsync(FirstTick first, TimeSpan pause)
-    {
-        var stopping = process.ApplicationStopping;
-        while (true)
-        {
-            await first.Ended.WaitAsync(pause, time, stopping).ConfigureAwait(Quietly);
-            if (first.Ended.IsCompleted || first.HasBegun || stopping.IsCancellationRequested)
-                return false;
-            var asked = table.IsOwedAsync(first, stopping).WaitAsync(stopping);
-            await ((Task)asked).ConfigureAwait(Quietly);
-            if (asked.IsCompletedSuccessfully)
-                return await asked;
-        }
-    }
+    private bool Runs(Handler handler) =>
+        !handler.HasEnded && Volatile.Read(ref handler.RanAt) is not 0 and var at && time.GetElapsedTime(at) < SilenceMax;
 
-    private async Task SendLaterAsync(IOutgoingGrainCallContext context)
-    {
-        using var delivery = late.Follow(StatusOf(context));
-        for (var pause = PauseMin; ; pause *= 2)
-        {
-            try
-            {
-                await context.Invoke();
-                return;
-            }
-            catch (Exception exception)
-                when (IsRejection(exception) && pause <= LaterPauseMax && !process.ApplicationStopping.IsCancellationRequested)
-            {
-                // The grain had a silo that does not answer any more, or that is overloaded.
-                delivery.OnLate();
-            }
-            await Task.Delay(pause, time, process.ApplicationStopping).ConfigureAwait(Quietly);
-            if (await IsUnregisteredAsync(context))
-            {
-                context.Response = Response.Completed;
-                return;
-            }
-        }
-    }
+    [LoggerMessage(Level = LogLevel.Error, Message = "A tick of reminder '{Reminder}' has reached grain {Grain}, and has failed there.")]
+    private partial void LogFailed(string reminder, GrainId grain, Exception exception);
 
-    /// <summary>False if the table does not answer.</summary>
-    private async Task<bool> IsUnregisteredAsync(IOutgoingGrainCallContext tick)
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "A tick of reminder '{Reminder}' has not reached the handler of grain {Grain}, and will be repeated."
+    )]
+    private partial void LogRepeated(string reminder, GrainId grain, Exception exception);
+
+    private sealed class Handler
     {
-        var asked = DelayedTicks.IsUnregisteredAsync(tick, silo).WaitAsync(process.ApplicationStopping);
-        await ((Task)asked).ConfigureAwait(Quietly);
-        return asked is { IsCompletedSuccessfully: true, Result: true };
+        public long RanAt;
+        public volatile bool HasEnded;
+    }
+}
+
+/// <summary>Throws the exception that an outgoing filter has set as the answer to a tick. Orleans ignores it in a call without a
+/// result.</summary>
+internal sealed class TickRefusals : IOutgoingGrainCallFilter
+{
+    public Task Invoke(IOutgoingGrainCallContext context) =>
+        context.Request.GetInterfaceType() == typeof(IRemindable) ? SendAsync(context) : context.Invoke();
+
+    private static async Task SendAsync(IOutgoingGrainCallContext context)
+    {
+        await context.Invoke();
+        if (context.Response?.Exception is { } answer)
+            ExceptionDispatchInfo.Throw(answer);
     }
 }

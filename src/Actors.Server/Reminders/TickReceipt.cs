@@ -6,89 +6,89 @@ using Microsoft.Extensions.Logging;
 
 namespace Actors.Server.Reminders;
 
-/// <summary>The counterpart of <see cref="TickDelivery"/> on the grain's silo, which may have no reminders itself. Reports that the handler
-/// of a first tick has begun.</summary>
+/// <summary>What the request context says about a tick.</summary>
+/// <param name="Number">Names the attempt, and is the report that its handler runs. It is negative, and odd if the sender wants a report
+/// even of a quick success. A silo of 0.9 sends the reminder's ETag, and wants that back in every case.</param>
+/// <param name="Sender">The message loses its own sender if a call filter leaves the scheduler.</param>
+internal readonly record struct TickMark(long Number, SiloAddress Sender)
+{
+    private const string Key = "Actors.FirstTickOf";
+
+    public bool WantsReport => Number > 0 || Number % 2 != 0;
+
+    /// <summary>The report that the handler has ended.</summary>
+    public long Ended => Math.Abs(Number);
+
+    /// <param name="grain">The tick's target. Its activation inherits the mark, and may call other grains.</param>
+    public void Set(GrainId grain) => RequestContext.Set(Key, (grain, Number, Sender));
+
+    /// <summary>Removes the mark, which the handler's own calls would inherit. Null if there is none, or an inherited one.</summary>
+    public static TickMark? Take(IIncomingGrainCallContext tick)
+    {
+        var mark = RequestContext.Get(Key);
+        RequestContext.Remove(Key);
+        return mark is ValueTuple<GrainId, long, SiloAddress>(var grain, var number, var sender) && grain == tick.TargetId
+            ? new(number, sender)
+            : null;
+    }
+}
+
+/// <summary>The counterpart of <see cref="TickDelivery"/> on the grain's silo, which may have no reminders itself. Reports on handlers that
+/// are slow or fail.</summary>
 internal sealed partial class TickReceipt(IServiceProvider silo, [OwnClock] TimeProvider time, ILogger<TickReceipt> logger)
     : IIncomingGrainCallFilter
 {
-    /// <summary>Shorter than the sender's first pause, so that the report of a slow handler comes before a repeat.</summary>
+    /// <summary>The time between the reports that a handler runs, and how long a report is awaited.</summary>
+    public static readonly TimeSpan ReportPeriod = TimeSpan.FromSeconds(5);
+
+    private const ConfigureAwaitOptions Quietly = ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext;
+
     private static readonly TimeSpan LookPeriod = TimeSpan.FromMilliseconds(500);
 
-    private static readonly TimeSpan ReportWaitMax = TimeSpan.FromSeconds(5);
-
     private readonly LogThrottle _throttle = new(time);
-
-    private WriteOnceReminderTable? Table => silo.GetService<WriteOnceReminderTable>();
 
     public Task Invoke(IIncomingGrainCallContext context) =>
         context.Request.GetInterfaceType() == typeof(IRemindable) ? ReceiveAsync(context) : context.Invoke();
 
-    /// <summary>If a call that the grain makes is rejected, the tick is not: it was received, and must not come again.</summary>
     private async Task ReceiveAsync(IIncomingGrainCallContext context)
     {
-        var first = FirstTickMark.Take(context);
-        try
+        var (taken, call, isSlow) = (TickMark.Take(context), context.Invoke(), false);
+        if (taken is { } mark)
         {
-            await (first is null ? context.Invoke() : ReceiveFirstAsync(context, first));
-        }
-        catch (Exception exception)
-            when (TickDelivery.IsRejection(exception) && context.HasBegun() && (first is not null || Table is not null))
-        {
-            throw new OrleansException(
-                $"The grain has received the tick, and failed: {exception.Message}",
-                new AggregateException(exception)
-            );
-        }
-    }
-
-    private async Task ReceiveFirstAsync(IIncomingGrainCallContext context, FirstTickMark first)
-    {
-        const ConfigureAwaitOptions Quietly = ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext;
-        var call = context.Invoke();
-        do await call.WaitAsync(LookPeriod, time).ConfigureAwait(Quietly);
-        while (!call.IsCompleted && !context.HasBegun());
-        if (context.HasBegun())
-        {
-            var report = ReportAsync(context.TargetId, (string)context.Request.GetArgument(0)!, first);
-            await call.ConfigureAwait(Quietly);
-            // The sender must have the report before the exception.
-            if (!call.IsCompletedSuccessfully)
-                await report.WaitAsync(ReportWaitMax, time).ConfigureAwait(Quietly);
+            while (!call.IsCompleted)
+            {
+                await call.WaitAsync(isSlow ? ReportPeriod : LookPeriod, time).ConfigureAwait(Quietly);
+                if (!call.IsCompleted && (isSlow = context.HasBegun()))
+                    ReportAsync(context, mark.Sender, mark.Number).Ignore();
+            }
+            // The sender must have the report before the answer.
+            if ((isSlow || mark.WantsReport || !call.IsCompletedSuccessfully) && context.HasBegun())
+                await ReportAsync(context, mark.Sender, mark.Ended).WaitAsync(ReportPeriod, time).ConfigureAwait(Quietly);
         }
         await call;
     }
 
-    /// <summary>A sender that cannot be told reads the table before it repeats the tick.</summary>
-    private async Task ReportAsync(GrainId grain, string reminder, FirstTickMark first)
+    private async Task ReportAsync(IIncomingGrainCallContext tick, SiloAddress sender, long report)
     {
-        if (!await TryTellAsync(grain, reminder, first) && Table is { } table)
-            await table.NoteTickAsync(grain, reminder, first.Version);
-    }
-
-    private async Task<bool> TryTellAsync(GrainId grain, string reminder, FirstTickMark first)
-    {
-        var sender = first.Sender;
+        var (grain, reminder) = (tick.TargetId, (string)tick.Request.GetArgument(0)!);
         try
         {
-            await (
-                sender.Equals(silo.GetRequiredService<ILocalSiloDetails>().SiloAddress)
-                    ? Table!.OnBegunAsync(grain, reminder, first.Version)
-                    : silo.GetRequiredService<SiloService<IFirstTickService>>().At(sender).OnBegunAsync(grain, reminder, first.Version)
-            );
-            return true;
+            if (sender.Equals(silo.GetRequiredService<ILocalSiloDetails>().SiloAddress))
+                silo.GetRequiredService<TickDelivery>().OnReport(report);
+            else
+                await silo.GetRequiredService<SiloService<IFirstTickService>>().At(sender).OnBegunAsync(grain, reminder, report);
         }
         catch (Exception exception)
         {
             if (_throttle.IsDue(nameof(LogNotTold)))
                 LogNotTold(reminder, grain, sender, exception);
-            return false;
         }
     }
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Grain {Grain} has received the first tick of reminder '{Reminder}', but silo {Sender} could not be notified. The tick "
-            + "may be repeated."
+        Message = "Grain {Grain} has received a tick of reminder '{Reminder}', but silo {Sender} could not be notified. The tick may be "
+            + "repeated."
     )]
     private partial void LogNotTold(string reminder, GrainId grain, SiloAddress sender, Exception exception);
 }

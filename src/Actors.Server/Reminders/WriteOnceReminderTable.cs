@@ -1,71 +1,38 @@
-using Actors.Runtime;
-using Actors.Server.Sharing;
-using Actors.Server.Timelines;
+using Actors.Protocol.Reminders;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 using Orleans.Reminders;
 
 namespace Actors.Server.Reminders;
 
-/// <summary>Orleans' view of the <see cref="ReminderStore"/> of one <see cref="ClusterOptions.ServiceId"/>. Its reminder service gets only
-/// the reminders that this silo ticks, and that are due soon.</summary>
-/// <remarks>
-/// Orleans skips each tick whose time has passed when it schedules the reminder. After a registration that took longer than its due
-/// time, or after the death of a silo, that would be the first tick, and the next one may be a day away. So until the first tick was
-/// delivered, this table gives Orleans a start that is still to come.
-/// </remarks>
-internal sealed partial class WriteOnceReminderTable : IReminderTable, IDisposable
+/// <summary>Orleans' view of the <see cref="ReminderStore"/> of one <see cref="ClusterOptions.ServiceId"/>. It tells the owner of a
+/// reminder of each change.</summary>
+/// <param name="services">Those of the silo, which needs this table. So its own parts are looked up later.</param>
+internal sealed class WriteOnceReminderTable(
+    IServiceProvider services,
+    IOptions<ClusterOptions> cluster,
+    IOptions<ReminderOptions> options,
+    [FromKeyedServices(ReminderTimeProviderNames.Reminders)] TimeProvider calendar,
+    IReminderSilos silos
+) : IReminderTable, IDisposable
 {
-    /// <summary>How long Orleans may take from the answer of this table until it looks at the clock.</summary>
-    private static readonly TimeSpan ScheduleTime = TimeSpan.FromSeconds(1);
+    private readonly Lazy<ReminderStore> _store = new(() =>
+        new(services, cluster.Value.ServiceId, isOnlyShown: false, silos.CountEarlierAsync)
+    );
 
-    private static readonly DateTime Never = new(9000, 1, 1, 0, 0, 0, DateTimeKind.Utc);
-
-    private readonly Lazy<ReminderStore> _store;
-    private readonly Lazy<IGrainContextAccessor> _callers;
-    private readonly DrillGate? _drill;
-    private readonly TimeProvider _time;
-    private readonly TimeSpan _window;
-    private readonly ILogger _logger;
-    private readonly LogThrottle _throttle;
-
-    public WriteOnceReminderTable(
-        IServiceProvider services,
-        IOptions<ClusterOptions> cluster,
-        IOptions<ReminderOptions> options,
-        [FromKeyedServices(ReminderTimeProviderNames.Reminders)] TimeProvider time,
-        ILoggerFactory loggers
-    )
-    {
-        (_time, _window) = (time, options.Value.ReminderLoadingWindow);
-        (_logger, _throttle) = (loggers.CreateLogger<TickDelivery>(), new(time));
-        _drill = services.GetService<DrillGate>();
-        // Made on demand, because the silo, which has them, needs this table.
-        _callers = new(services.GetRequiredService<IGrainContextAccessor>);
-        _store = new(() =>
-            new(
-                services,
-                cluster.Value.ServiceId,
-                isOnlyShown: false,
-                () => Share,
-                token => Share?.CountEarlierAsync(token) ?? Task.FromResult(0)
-            )
-        );
-    }
+    /// <summary>Whether a grain makes the call, perhaps through a wrapper of this table. All other callers copy reminders, whose past ticks
+    /// have come.</summary>
+    public static AsyncLocal<bool> IsRegistration { get; } = new();
 
     public ReminderStore Store => _store.Value;
 
-    /// <summary>The reminders that Orleans' service gets; null if it asks for its part of the ring. See <see cref="WholeRing"/>.</summary>
-    public ReminderShare? Share { get; set; }
+    public AgendaLimits Limits { get; } = new(options.Value.RefreshReminderListPeriod, options.Value.ReminderLoadingWindow);
 
-    public FirstTicks FirstTicks { get; } = new();
+    public TimeSpan Now => new(calendar.GetUtcNow().UtcTicks);
 
-    /// <summary>Whether the caller is Orleans' reminder service, which schedules what it reads and writes. All others copy.</summary>
-    private bool IsScheduled => _callers.Value.GrainContext?.GrainInstance is IReminderService;
-
-    private DateTime Now => _time.GetUtcNow().UtcDateTime;
+    /// <summary>A silo without reminders has hardly set their options, so it cannot tell which ticks are distant.</summary>
+    private bool KnowsLimits => services.GetService<IReminderTable>() is not null;
 
     public Task<ReminderTableData> ReadRows(GrainId grainId) => ReadRows(grainId, default);
 
@@ -83,47 +50,44 @@ internal sealed partial class WriteOnceReminderTable : IReminderTable, IDisposab
         ReadAsync(ReminderSelection.Of(grainId), cancellationToken);
 
     public Task<ReminderTableData> ReadRows(uint begin, uint end, CancellationToken cancellationToken) =>
-        ReminderSelection.Of(RingPart.Between(begin, end)) is var range && IsScheduled
-            ? ReadToScheduleAsync(range, cancellationToken)
-            : ReadAsync(range, cancellationToken);
+        ReadAsync(ReminderSelection.Of(RingPart.Between(begin, end)), cancellationToken);
 
     public async Task<ReminderEntry?> ReadRow(GrainId grainId, string reminderName, CancellationToken cancellationToken) =>
         (await Store.FindAsync(grainId, reminderName, cancellationToken))?.ToEntry();
 
     public async Task<string?> UpsertRow(ReminderEntry entry, CancellationToken cancellationToken)
     {
-        var isScheduled = IsScheduled;
-        var row = new ReminderRow(
-            entry.GrainId,
-            entry.ReminderName,
-            new(entry.StartAt, entry.Period),
-            ReminderRow.NewVersion(),
-            isScheduled
-        );
-        await Store.SetAsync(row, isScheduled, cancellationToken);
-        var moment = FirstTicks.NewMoment();
-        if (!isScheduled)
-            return row.ETag;
-        entry.ETag = row.ETag;
-        await AskDrillGateAsync(cancellationToken);
-        // The owner may have changed since the grain chose this silo. Orleans would tick here too, until it reads the table again.
-        if (Share?.Ticks(entry.GrainId) == false)
+        var (key, now) = (new ReminderKey(entry.GrainId, entry.ReminderName), Now);
+        var isNew = IsRegistration.Value || entry.StartAt.Ticks > now.Ticks;
+        var row = new ReminderRow(key.Grain, key.Name, new(entry.StartAt, entry.Period), ReminderRow.NewVersion(), isNew)
         {
-            entry.StartAt = Never;
-            return row.ETag;
-        }
-        // A later read finds a distant first tick again.
-        FirstTicks.OnSeen(row, moment, isOwed: IsNear(entry.StartAt));
-        return BeforeFirstTick(entry).ETag;
+            Done = isNew ? TimeSpan.Zero : now,
+        };
+        var due = isNew ? row.Plan.Start : row.Plan.After(now);
+        var before = await ChangeAsync(key, due, rows => rows.SetAsync(row, cancellationToken), cancellationToken);
+        if (before is not null || !Limits.IsDistant(due, Now) || !KnowsLimits)
+            await silos
+                .TellAsync(key, new(before?.Version ?? 0, row.Version, due), endsTicks: before is not null)
+                .WaitAsync(cancellationToken);
+        return row.ETag;
     }
 
     public async Task<bool> RemoveRow(GrainId grainId, string reminderName, string eTag, CancellationToken cancellationToken)
     {
-        var version = ReminderRow.VersionOf(eTag);
-        var isRemoved = await Store.RemoveAsync(grainId, reminderName, version, IsScheduled, cancellationToken);
-        if (isRemoved)
-            FirstTicks.Remove(grainId, reminderName, version!.Value);
-        return isRemoved;
+        var (key, version) = (new ReminderKey(grainId, reminderName), ReminderRow.VersionOf(eTag));
+        var found = await ChangeAsync(
+            key,
+            TickPlan.Never,
+            rows => rows.RemoveAsync(grainId, reminderName, version, cancellationToken),
+            cancellationToken
+        );
+        // A look now and then finds a grain that removes many reminders, and has them purged.
+        if (Random.Shared.Next(ReminderStore.RemovedMax) == 0)
+            ReadRows(grainId, CancellationToken.None).Ignore();
+        // Also without a row: an earlier call may have removed it, and failed.
+        if (found is null || found.Version == version)
+            await silos.TellAsync(key, new(found?.Version ?? 0, Version: 0, TickPlan.Never), endsTicks: true).WaitAsync(cancellationToken);
+        return found is not null && found.Version == version;
     }
 
     public async Task TestOnlyClearTable(CancellationToken cancellationToken)
@@ -134,40 +98,8 @@ internal sealed partial class WriteOnceReminderTable : IReminderTable, IDisposab
         );
     }
 
-    /// <summary>Whether Orleans may schedule a tick at that time before it reads the table again. Twice its window and a minute allow for a
-    /// long read.</summary>
-    public bool IsNear(DateTime tick) => (tick - Now - TimeSpan.FromMinutes(1)) / 2 <= _window;
-
-    /// <summary>Whether this silo must still deliver a first tick, according to a read of the table.</summary>
-    public async Task<bool> IsOwedAsync(FirstTick tick, CancellationToken cancellationToken) =>
-        tick.IsOpenIn(await Store.FindAsync(tick.Grain, tick.Name, cancellationToken)) && Share?.Ticks(tick.Grain) != false;
-
-    /// <inheritdoc cref="IFirstTickService"/>
-    public Task OnBegunAsync(GrainId grainId, string reminderName, long version)
-    {
-        if (FirstTicks.Find(grainId, reminderName) is { } tick && tick.Version == version)
-            tick.HasBegun = true;
-        return Task.CompletedTask;
-    }
-
-    /// <summary>Notes that a reminder has ticked, and logs a failure. Without the note, the next silo that schedules the reminder repeats
-    /// its first tick.</summary>
-    public async Task NoteTickAsync(GrainId grainId, string reminderName, long version)
-    {
-        try
-        {
-            await Store.NoteTickAsync(grainId, reminderName, version);
-        }
-        catch (Exception exception)
-        {
-            if (_throttle.IsDue(nameof(LogNotNoted)))
-                LogNotNoted(reminderName, grainId, exception);
-        }
-    }
-
     public void Dispose()
     {
-        FirstTicks.RemoveAll(static _ => true);
         if (_store.IsValueCreated)
             Store.Dispose();
     }
@@ -179,70 +111,23 @@ internal sealed partial class WriteOnceReminderTable : IReminderTable, IDisposab
         return new(entries);
     }
 
-    private async Task<ReminderTableData> ReadToScheduleAsync(ReminderSelection range, CancellationToken cancellationToken)
+    /// <summary>A change that fails may have won, so its owner is told too.</summary>
+    private async Task<ReminderRow?> ChangeAsync(
+        ReminderKey key,
+        TimeSpan due,
+        Func<ReminderRows, Task<ReminderRow?>> change,
+        CancellationToken token
+    )
     {
+        var rows = await Store.RowsAsync(token);
         try
         {
-            var (rows, moment, hasAny) = (new List<ReminderRow>(), FirstTicks.NewMoment(), false);
-            await (Share?.ReadAsync(CollectAsync, cancellationToken) ?? CollectAsync(range));
-            if (hasAny)
-                await AskDrillGateAsync(cancellationToken);
-            // The share may have changed meanwhile.
-            List<ReminderEntry> entries =
-            [
-                .. rows.Where(row => Share?.Ticks(row.Grain) != false).Select(row => ToScheduledEntry(row, moment)),
-            ];
-            FirstTicks.RemoveAll(tick => tick.SeenAt < moment && range.Has(tick.Grain));
-            return new(entries);
-
-            Task CollectAsync(ReminderSelection selection) => Store.ReadAsync(selection, Take, cancellationToken);
-
-            void Take(ReminderRow row)
-            {
-                hasAny = true;
-                if (range.Has(row.Grain) && (IsNear(row.NextTick(Now)) || FirstTicks.Find(row.Grain, row.Name) is not null))
-                    rows.Add(row);
-            }
+            return await change(rows);
         }
-        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
+        catch (Exception exception) when (exception is not (ArgumentException or UnknownOutcomeException { IsOverloaded: true }))
         {
-            // The silo stops. Orleans ignores the rows then, and would log the exception as an error.
-            return new();
+            silos.TellAsync(key, new(Replaced: 0, Version: 0, due), endsTicks: false).Ignore();
+            throw;
         }
     }
-
-    /// <summary>Asks before Orleans schedules a stored reminder. Otherwise the first ticks would wait for the answer, and calls would
-    /// overtake them. After a failure, the ticks ask again.</summary>
-    private async Task AskDrillGateAsync(CancellationToken cancellationToken)
-    {
-        if (_drill?.IsDrillAsync() is Task asking)
-            await asking.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-    }
-
-    private ReminderEntry ToScheduledEntry(ReminderRow row, long moment)
-    {
-        if (FirstTicks.OnSeen(row, moment, isOwed: row.IsNew) is not { } first)
-            return row.ToEntry();
-        if (!first.IsDelivered)
-            return BeforeFirstTick(row.ToEntry());
-        // The note has failed, or is still on its way.
-        NoteTickAsync(row.Grain, row.Name, first.Version).Ignore();
-        return row.ToEntry();
-    }
-
-    /// <summary>Has Orleans schedule the first tick of a reminder, even if its time has passed. The stored row keeps its start, and the
-    /// later ticks follow that one.</summary>
-    private ReminderEntry BeforeFirstTick(ReminderEntry entry)
-    {
-        if (entry.StartAt < Now + ScheduleTime)
-            entry.StartAt = Now + ScheduleTime;
-        return entry;
-    }
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "Reminder '{Reminder}' of grain {Grain} has ticked for the first time, but that could not be stored. If this silo stops "
-            + "before it can store that, another silo repeats the tick."
-    )]
-    private partial void LogNotNoted(string reminder, GrainId grain, Exception exception);
 }

@@ -1,4 +1,3 @@
-using Actors.Server.Calls;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
@@ -35,9 +34,13 @@ internal sealed class DrillCalls(DrillGate gate, IServiceProvider services) : IO
     {
         var passed = gate.PassAsync(services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping);
         await ((Task)passed).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
-        if (passed.IsCanceled || (await passed && await DelayedTicks.IsUnregisteredAsync(context, services)))
+        if (passed.IsCanceled || (await passed && await IsUnregisteredAsync(context)))
             context.Response = Response.Completed;
         else
             await context.Invoke();
     }
+
+    /// <summary>A grain may unregister a reminder while its tick waits.</summary>
+    private async Task<bool> IsUnregisteredAsync(IOutgoingGrainCallContext tick) =>
+        services.GetService<IReminderTable>() is { } table && await table.ReadRow(tick.TargetId, (string)tick.Request.GetArgument(0)!) is null;
 }

@@ -24,6 +24,9 @@ internal sealed partial class DrillGate(IServiceProvider services) : IDisposable
 
     public bool IsOpen => _isOpen;
 
+    /// <summary>Whether the cluster is known to be a drill.</summary>
+    public bool IsHeld => _wasDrill && !_isOpen;
+
     /// <exception cref="RegisterException">No quorum answers.</exception>
     public async Task<bool> IsDrillAsync()
     {

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using Actors.Server.Calls;
 using Actors.Server.Clustering;
 using Actors.Server.Diagnostics;
 using Actors.Server.Hosting;
@@ -142,21 +141,6 @@ public sealed class ApplicationFiguresTests
         Assert.Equal(1, minute());
         time.Advance(TimeSpan.FromSeconds(20));
         Assert.Equal(2, minute());
-    }
-
-    [Theory]
-    [InlineData(1, null, 0)]
-    [InlineData(119.99, null, 0)]
-    [InlineData(127, null, 1)]
-    [InlineData(0, -1, 0)]
-    [InlineData(0, -300, 1)]
-    public void A_tick_is_late_after_its_stored_time(double sentAt, int? firstDueAt, int late)
-    {
-        var (ticks, start) = (new LateTicks(), DateTime.UnixEpoch);
-        var status = new TickStatus(start, TimeSpan.FromMinutes(1), start.AddSeconds(sentAt));
-        using (ticks.Follow(status, firstDueAt is { } due ? start.AddSeconds(due) : null))
-            Assert.Equal((late, 0), ticks.Counts);
-        Assert.Equal((late, late), ticks.Counts);
     }
 
     /// <summary>A silo without registers has no mark for the service.</summary>

@@ -52,6 +52,7 @@ public sealed class WireNamesTests
     [InlineData(typeof(Handover.IHandoverService), "Actors.Server.Handover.IHandoverService")]
     [InlineData(typeof(Reminders.IFirstTickService), "Actors.Server.Reminders.IFirstTickService")]
     [InlineData(typeof(Reminders.IReminderNoticeService), "Actors.Server.Reminders.IReminderNoticeService")]
+    [InlineData(typeof(Reminders.IReminderOwnerService), "Actors.Server.Reminders.IReminderOwnerService")]
     public void A_grain_service_keeps_its_full_name(Type service, string name) => Assert.Equal(name, service.FullName);
 
     /// <summary>The types that a serializer is for.</summary>

@@ -175,7 +175,7 @@ public sealed class FirstTickTests
     {
         await using var nodes = new NodeSet();
         await nodes.StartAsync((silo, node) => silo.UseWriteOnce(o => nodes.Fill(o, node)).ConfigureServices(WithoutSleepers));
-        var (outage, failed) = (new TaskCompletionSource(), new ConcurrentDictionary<GrainId, bool>());
+        var (outage, failed, held) = (new TaskCompletionSource(), new ConcurrentDictionary<GrainId, bool>(), 0);
         await nodes.StartGuestAsync("guest", silo =>
             silo.UseWriteOnceReminders().AddWriteOnceGrainStorageAsDefault().AddOutgoingGrainCallFilter(HoldAsync)
         );
@@ -188,13 +188,13 @@ public sealed class FirstTickTests
         };
         await SetAsync(grains, [.. inactive, active]);
         await active.In(grains).WakeAsync();
+        await Eventually.IsAsync(() => Volatile.Read(ref held) == inactive.Length + 1);
 
         await Task.WhenAll(nodes.KillAsync("n2"), nodes.KillAsync("n3"));
         outage.SetResult();
         await Eventually.IsAsync(() => failed.Count == inactive.Length + 1);
         await Task.WhenAll(RestartAsync("n2"), RestartAsync("n3"));
 
-        table.Share!.ReadSoon();
         await AssertEachBeganOnceAsync(table, [.. inactive, active]);
 
         static void WithoutSleepers(IServiceCollection services) =>
@@ -212,7 +212,10 @@ public sealed class FirstTickTests
         {
             var isTick = call.Request.GetInterfaceType() == typeof(IRemindable);
             if (isTick)
+            {
+                Interlocked.Increment(ref held);
                 await outage.Task;
+            }
             try
             {
                 await call.Invoke();
@@ -250,8 +253,6 @@ public sealed class FirstTickTests
             () => $"the ticks are noted. Wrong so far: {string.Join(", ", Wrong())}",
             async () =>
             {
-                // A note that has failed is made again when Orleans reads the table.
-                table.Share!.ReadSoon();
                 var stored = sleepers.Select(sleeper => table.Store.FindAsync(GrainId.Create("sleeper", sleeper.Key), "wake", End));
                 return Array.TrueForAll(await Task.WhenAll(stored), row => !row!.IsNew);
             }

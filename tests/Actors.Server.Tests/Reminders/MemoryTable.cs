@@ -1,23 +1,22 @@
-using System.Diagnostics.CodeAnalysis;
-using System.Reflection;
+using System.Collections.Concurrent;
 using Actors.GrainState.Versions;
 using Actors.Infrastructure;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
+using Actors.Protocol.Reminders;
 using Actors.Server.Background;
 using Actors.Server.Node;
 using Actors.Server.Reminders;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 
 namespace Actors.Server.Tests;
 
 /// <summary>The reminder table of one silo, without the silo.</summary>
-internal sealed class MemoryTable : ILogRegisters, IDisposable
+internal sealed class MemoryTable : ILogRegisters, IReminderSilos, IDisposable
 {
     public static readonly DateTime Start = new(2026, 12, 18, 12, 0, 0, DateTimeKind.Utc);
 
@@ -34,10 +33,11 @@ internal sealed class MemoryTable : ILogRegisters, IDisposable
             .AddSingleton<IRegisters>(this)
             .AddSingleton(new SiloRegisters(this, null!))
             .AddSingleton(new GrainLogs(() => this, TimeSpan.FromSeconds(30), TimeProvider.System))
-            .AddSingleton<IGrainContextAccessor>(new Accessor(this))
+            .AddSingleton<IReminderSilos>(this)
+            .AddSingleton<IReminderTable>(_ => Table!)
             .BuildServiceProvider();
         var cluster = Options.Create(new ClusterOptions { ServiceId = serviceId });
-        Table = new(_services, cluster, Options.Create(new ReminderOptions()), TimeProvider.System, NullLoggerFactory.Instance);
+        Table = new(_services, cluster, Options.Create(new ReminderOptions()), TimeProvider.System, this);
     }
 
     public WriteOnceReminderTable Table { get; }
@@ -46,8 +46,11 @@ internal sealed class MemoryTable : ILogRegisters, IDisposable
 
     public int Format => FormatRange.V16;
 
-    /// <summary>Whether Orleans' reminder service makes the calls.</summary>
-    public bool IsScheduled { get; set; }
+    /// <summary>Whether the other silos have declared this one dead.</summary>
+    public bool IsDead { get; set; }
+
+    /// <summary>What it has told the owners.</summary>
+    public ConcurrentQueue<(ChangeNotice Notice, bool EndsTicks)> Told { get; } = [];
 
     /// <summary>How many rows it has got in pages.</summary>
     public int Listed => _listed;
@@ -66,7 +69,7 @@ internal sealed class MemoryTable : ILogRegisters, IDisposable
 
     /// <summary>Another store on this silo.</summary>
     public ReminderStore NewStore(bool isOnlyShown, Func<CancellationToken, Task<int>> countEarlier) =>
-        new(_services, "default", isOnlyShown, static () => null, countEarlier);
+        new(_services, "default", isOnlyShown, countEarlier);
 
     public async Task<Outcome> ProposeSystemAsync(SystemKey key, Proposal proposal, CancellationToken cancellationToken)
     {
@@ -97,15 +100,15 @@ internal sealed class MemoryTable : ILogRegisters, IDisposable
 
     public void Dispose() => Table.Dispose();
 
-    private sealed class Accessor(MemoryTable silo) : IGrainContextAccessor
+    Task IReminderSilos.ConfirmAsync() => IsDead ? Task.FromException(new SiloUnavailableException()) : Task.CompletedTask;
+
+    Task<int> IReminderSilos.CountEarlierAsync(CancellationToken cancellationToken) => Task.FromResult(0);
+
+    Task IReminderSilos.TellAsync(ReminderKey key, ChangeNotice notice, bool endsTicks)
     {
-        public IGrainContext GrainContext => silo.IsScheduled ? DispatchProxy.Create<IGrainContext, ReminderService>() : null!;
+        Told.Enqueue((notice, endsTicks));
+        return Task.CompletedTask;
     }
 
-    /// <summary>Orleans' reminder service, as far as a table sees it.</summary>
-    [SuppressMessage("Performance", "CA1852", Justification = "DispatchProxy derives from it.")]
-    public class ReminderService : DispatchProxy
-    {
-        protected override object? Invoke(MethodInfo? targetMethod, object?[]? args) => Create<IReminderService, ReminderService>();
-    }
+    void IReminderSilos.Purge(List<string> logs) { }
 }

@@ -3,10 +3,10 @@ using Actors.GrainState.Versions;
 using Actors.Log;
 using Actors.Operations;
 using Actors.Protocol.Register;
+using Actors.Protocol.Reminders;
 using Actors.Server.Clustering;
 using Actors.Server.Node;
 using Actors.Server.Reminders;
-using Actors.Server.Sharing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 
@@ -312,7 +312,9 @@ public sealed class ReminderConversionTests
     }
 
     private static ReminderRows RowsIn(IRegisters registers) =>
-        new(new(() => registers, Hang.OfWait, TimeProvider.System), Names, new(null, default, "Rows"), Hang.OfWait);
+        new(new(() => registers, Hang.OfWait, TimeProvider.System), Names, new(null, default, "Rows"), Hang.OfWait, static () =>
+            Task.CompletedTask
+        );
 
     private static async Task AssertHasAsync(List<ReminderRow> record, ReminderStore store)
     {

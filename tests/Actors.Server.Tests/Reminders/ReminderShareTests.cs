@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Actors.GrainState.Versions;
+using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 using Actors.Server.Background;
 using Actors.Server.Hosting;
@@ -58,9 +59,7 @@ public sealed class ReminderShareTests : IAsyncDisposable
         await Task.WhenAll(alarms.Select(alarm => AlarmOf(alarm).SetAsync(TimeSpan.Zero, Second)));
 
         await _nodes.StartGuestAsync("guest", silo => WithReminders(silo.UseWriteOnce(o => o.Acceptors = 1)));
-        await Eventually.IsAsync("some have moved", () =>
-            Task.FromResult(alarms.Exists(alarm => !Table.Share!.Ticks(AlarmOf(alarm).GetGrainId())))
-        );
+        await Eventually.IsAsync("some have moved", () => Task.FromResult(alarms.Exists(alarm => !Owns(AlarmOf(alarm).GetGrainId()))));
         sent.Clear();
         var before = alarms.ToDictionary(alarm => alarm, AlarmGrain.Rung);
         await Eventually.IsAsync("all go off", () =>
@@ -72,9 +71,12 @@ public sealed class ReminderShareTests : IAsyncDisposable
         Task WatchAsync(IOutgoingGrainCallContext call)
         {
             if (call.Request.GetInterfaceType() == typeof(IRemindable))
-                sent.Enqueue(Table.Share!.Ticks(call.TargetId));
+                sent.Enqueue(Owns(call.TargetId));
             return call.Invoke();
         }
+
+        bool Owns(GrainId grain) =>
+            Node.GetRequiredService<ReminderShare>().Owners.OwnerOf(grain) is not { Name: "guest", HasAnswered: true };
     }
 
     [Fact(Timeout = Hang.AfterMs)]
@@ -84,7 +86,7 @@ public sealed class ReminderShareTests : IAsyncDisposable
         var entry = MemoryTable.Entry("ada");
         await Table.UpsertRow(entry);
         Node.GetRequiredService<IOptions<WriteOnceOptions>>().Value.ListBytesPerSecond = 1;
-        // The first page passes, and Orleans' own read may take it.
+        // The first page passes, and the silo's own read may take it.
         Table.ReadRows(0, 0, Token).Ignore();
         var budget = Node.GetRequiredService<Scheduler>().Budget;
         await Eventually.IsAsync(() => budget.Jobs.Any(job => job is { Name: "lists", RateLimit: 1 }));
@@ -92,6 +94,25 @@ public sealed class ReminderShareTests : IAsyncDisposable
 
         Assert.Single((await Table.ReadRows(entry.GrainId, Token)).Reminders);
         Assert.False(listing.IsCompleted);
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task The_many_removed_reminders_of_a_grain_do_not_wait_for_the_sweep()
+    {
+        await StartAsync(_ => { });
+        List<ReminderEntry> entries = [.. Enumerable.Range(0, 2 * ReminderStore.RemovedMax).Select(i => MemoryTable.Entry("ada", $"{i}"))];
+        await Task.WhenAll(
+            entries.Select(async entry => await Table.RemoveRow(entry.GrainId, entry.ReminderName, (await Table.UpsertRow(entry))!))
+        );
+        await Table.UpsertRow(entries[0]);
+
+        await Eventually.IsAsync("most logs are purged", async () =>
+        {
+            Assert.Single((await Table.ReadRows(entries[0].GrainId, Token)).Reminders);
+            var heads = new RangeRequest(RangeKind.Heads, KeySpace.Log + Names.Rows, null, int.MaxValue);
+            var page = await Node.GetRequiredService<SiloRegisters>().Registers.ReadRangeAsync(heads, Token);
+            return page is { Upto: null, Registers.Count: <= ReminderStore.RemovedMax };
+        });
     }
 
     private static ISiloBuilder WithReminders(ISiloBuilder silo) =>

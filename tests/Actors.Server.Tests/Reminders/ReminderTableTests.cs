@@ -1,11 +1,6 @@
-using System.Reflection;
 using Actors.Operations;
+using Actors.Protocol.Reminders;
 using Actors.Server.Reminders;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting.Internal;
-using Microsoft.Extensions.Logging.Abstractions;
-using Microsoft.Extensions.Time.Testing;
-using Orleans.Serialization.Invocation;
 using static Actors.Server.Tests.MemoryTable;
 
 namespace Actors.Server.Tests;
@@ -88,8 +83,7 @@ public sealed class ReminderTableTests : IDisposable
         }
     }
 
-    /// <summary>Orleans schedules what a silo reads when its part of the ring changes. If that were an earlier state, two silos would
-    /// deliver a reminder, or none.</summary>
+    /// <summary>A new owner ticks what it reads. If that were an earlier state, it would tick a removed reminder, or miss one.</summary>
     [Fact(Timeout = Hang.AfterMs)]
     public async Task A_silo_never_reads_a_part_of_the_ring_as_it_was_before_the_call()
     {
@@ -123,24 +117,24 @@ public sealed class ReminderTableTests : IDisposable
         var reading = _one.ReadRows(0, 0, stopping.Token);
         await stopping.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => reading);
-        // When a silo stops, Orleans ends its reads like this, and would log an error.
-        _silo.IsScheduled = true;
-        Assert.Empty((await _one.ReadRows(0, 0, stopping.Token)).Reminders);
     }
 
-    /// <summary>Orleans schedules from the start of the entry, and skips what has passed.</summary>
     [Fact(Timeout = Hang.AfterMs)]
-    public async Task A_registration_that_took_longer_than_its_due_time_still_ticks_at_once()
+    public async Task A_silo_that_was_declared_dead_undoes_no_change()
     {
-        var entry = Entry("late", "0");
-        _silo.IsScheduled = true;
-        var before = DateTime.UtcNow;
-        var eTag = await _one.UpsertRow(entry);
-        _silo.IsScheduled = false;
-        Assert.InRange(entry.StartAt, before, DateTime.UtcNow.AddSeconds(1));
-        // All later ticks come when they were meant to.
-        Assert.Equal(Start, (await _other.ReadRow(entry.GrainId, entry.ReminderName))!.StartAt);
-        Assert.Equal(eTag, $"{_one.FirstTicks.Find(entry.GrainId, entry.ReminderName)?.Version}");
+        var (removed, renewed) = (Entry("removed"), Entry("renewed"));
+        // The silo has just found an empty log, so its next registration reads nothing.
+        await _one.UpsertRow(Entry("first"));
+        _silo.IsDead = true;
+        Assert.True(await _other.RemoveRow(removed.GrainId, "r", (await _other.UpsertRow(removed))!));
+        var eTag = await _other.UpsertRow(renewed);
+
+        await Assert.ThrowsAsync<SiloUnavailableException>(() => _one.UpsertRow(removed));
+        await Assert.ThrowsAsync<SiloUnavailableException>(() => _one.UpsertRow(renewed));
+        await Assert.ThrowsAsync<SiloUnavailableException>(() => _one.RemoveRow(renewed.GrainId, "r", eTag!));
+
+        Assert.Null(await _other.ReadRow(removed.GrainId, "r"));
+        Assert.Equal(eTag, (await _other.ReadRow(renewed.GrainId, "r"))?.ETag);
     }
 
     [Fact(Timeout = Hang.AfterMs)]
@@ -165,18 +159,41 @@ public sealed class ReminderTableTests : IDisposable
     }
 
     [Fact(Timeout = Hang.AfterMs)]
-    public async Task Orleans_gets_only_the_reminders_that_are_due_soon()
+    public async Task The_owner_hears_of_all_but_distant_new_reminders_and_is_awaited_if_ticks_must_end()
     {
         var (soon, distant) = (Entry("soon"), Entry("distant"));
         (soon.StartAt, distant.StartAt) = (DateTime.UtcNow.AddMinutes(5), DateTime.UtcNow.AddDays(1));
-        _silo.IsScheduled = true;
+
         await _one.UpsertRow(soon);
         await _one.UpsertRow(distant);
+        var eTag = await _one.UpsertRow(distant);
+        await _one.RemoveRow(distant.GrainId, "r", eTag!);
+        await _one.RemoveRow(distant.GrainId, "r", eTag!);
 
-        Assert.Equal(soon.GrainId, Assert.Single((await _one.ReadRows(0, 0)).Reminders).GrainId);
-        Assert.NotNull(_one.FirstTicks.Find(soon.GrainId, "r"));
-        Assert.Null(_one.FirstTicks.Find(distant.GrainId, "r"));
-        Assert.True((await _other.Store.FindAsync(distant.GrainId, "r", Token))!.IsNew);
+        Assert.Equal(
+            [(new(soon.StartAt.Ticks), false), (new(distant.StartAt.Ticks), true), (TickPlan.Never, true), (TickPlan.Never, true)],
+            _silo.Told.Select(told => (told.Notice.Due, told.EndsTicks))
+        );
+    }
+
+    /// <summary>One grain has more reminders than a page.</summary>
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task The_pages_of_a_class_have_each_reminder_once_and_end_between_grains()
+    {
+        List<ReminderEntry> all = [.. Enumerable.Range(0, 1000).SelectMany(i => (ReminderEntry[])[Entry($"{i}"), Entry("large", $"{i}")])];
+        await Task.WhenAll(all.Append(Entry("0", type: "other")).Select(_one.UpsertRow));
+
+        var (read, pages) = (new List<string>(), 0);
+        for (var first = 0L; first <= uint.MaxValue; pages++)
+        {
+            var (rows, last) = await _other.Store.ReadAsync(new PageRead("test", (uint)first, pages, default, HasRoom: true), Token);
+            Assert.All(rows, row => Assert.InRange(row.Grain.GetUniformHashCode(), first, last));
+            read.AddRange(rows.Select(row => $"{row.Grain} {row.Name}"));
+            first = last + 1L;
+        }
+
+        Assert.Equal(all.Select(entry => $"{entry.GrainId} {entry.ReminderName}").Order(), read.Order());
+        Assert.InRange(pages, 4, 20);
     }
 
     [Fact(Timeout = Hang.AfterMs)]
@@ -205,64 +222,5 @@ public sealed class ReminderTableTests : IDisposable
             new Dictionary<string, int> { ["car"] = 40 },
             await ReminderList.CountClasslessAsync(_one.Store, ["cart", "cart`1", "user"], Token)
         );
-    }
-
-    [Theory(Timeout = Hang.AfterMs)]
-    [InlineData("reminder", 3)]
-    [InlineData("another", 1)]
-    public async Task A_tick_is_sent_again_until_its_grain_has_a_silo_that_lives_or_unregisters(string registered, int sent)
-    {
-        await _other.UpsertRow(Entry("grain", registered));
-        await using var silo = new ServiceCollection().AddSingleton<IReminderTable>(_one).AddSingleton(_one).BuildServiceProvider();
-        var process = new ApplicationLifetime(NullLogger<ApplicationLifetime>.Instance);
-        var time = new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromSeconds(1) };
-        var late = new Calls.LateTicks();
-        var delivery = new TickDelivery(_one, new(time, NullLogger<TickDelivery>.Instance), late, silo, process, time);
-        var tick = DispatchProxy.Create<IOutgoingGrainCallContext, Tick>();
-        var sending = delivery.Invoke(tick);
-        while (!sending.IsCompleted)
-        {
-            time.Advance(TimeSpan.FromSeconds(1));
-            await Task.Delay(1, Token);
-        }
-        await sending;
-        Assert.Equal(sent, ((Tick)(object)tick).Sent);
-        Assert.Equal((1, 1), late.Counts);
-
-        // A silo that stops does not wait.
-        process.StopApplication();
-        tick = DispatchProxy.Create<IOutgoingGrainCallContext, Tick>();
-        await Assert.ThrowsAsync<SiloUnavailableException>(() => delivery.Invoke(tick));
-
-        // The grain has the tick, and calls another one whose silo has died. That would look the same to the sender.
-        var received = await Assert.ThrowsAnyAsync<OrleansException>(() =>
-            new TickReceipt(silo, time, NullLogger<TickReceipt>.Instance).Invoke(DispatchProxy.Create<IIncomingGrainCallContext, Tick>())
-        );
-        Assert.IsNotType<OrleansMessageRejectionException>(received, exactMatch: false);
-    }
-
-    /// <summary>The call of a grain whose silo has died. The third attempt finds another silo.</summary>
-    public class Tick : DispatchProxy
-    {
-        public int Sent { get; private set; }
-
-        protected override object? Invoke(MethodInfo? targetMethod, object?[]? args) =>
-            targetMethod!.Name switch
-            {
-                "get_SourceId" => null,
-                "get_TargetId" => GrainId.Create("test", "grain"),
-                "get_Request" => DispatchProxy.Create<IInvokable, TickRequest>(),
-                "set_Response" => null,
-                "get_Response" => Response.Completed,
-                _ => ++Sent < 3 ? Task.FromException(new SiloUnavailableException()) : Task.CompletedTask,
-            };
-    }
-
-    public class TickRequest : DispatchProxy
-    {
-        protected override object? Invoke(MethodInfo? targetMethod, object?[]? args) =>
-            targetMethod!.Name == nameof(IInvokable.GetInterfaceType) ? typeof(IRemindable)
-            : args is [1] ? default(TickStatus)
-            : "reminder";
     }
 }

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
+using Actors.Protocol.Reminders;
 using Actors.Server.Reminders;
-using Actors.Server.Sharing;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Configuration;
 
@@ -58,13 +58,7 @@ public sealed class RemindersTests
         foreach (var alarm in (string[])[slow, lost])
             await services.GetRequiredService<IGrainFactory>().GetGrain<IAlarmGrain>(alarm).SetAsync(TimeSpan.Zero, Hour);
         await timedOut.Task;
-        await Eventually.IsAsync("the slow tick is recorded", async () => !(await NewAsync(table)).Contains(slow));
-        await Eventually.IsAsync("the lost tick is recorded", async () =>
-        {
-            // Has Orleans read the table now, instead of within five minutes.
-            table.Share!.ReadSoon();
-            return await NewAsync(table) is [];
-        });
+        await Eventually.IsAsync("both ticks are recorded", async () => await NewAsync(table) is []);
 
         Assert.Equal((true, 1), (AlarmGrain.Rung(lost) > 0, sent.Count(alarm => alarm == slow)));
 

@@ -53,7 +53,7 @@ public sealed class UnequalSilosTests
         await cluster.StartAsync("n3");
         await Eventually.IsAsync("all alarms go off", () => Task.FromResult(waiting.All(alarm => AlarmGrain.Rung(alarm) > 0)));
 
-        // The owner also notices what another silo writes, long before Orleans reads the table again.
+        // The owner also notices what another silo writes, long before it reads all rows again.
         var alarms = NewAlarms();
         foreach (var alarm in alarms)
         {

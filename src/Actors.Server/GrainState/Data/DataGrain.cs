@@ -22,8 +22,7 @@ internal interface IDataGrain : IGrainWithStringKey
 [NodePlacement, GrainDirectory(NoGrainDirectory.Name), Immovable, Reentrant, GrainType("actors.data")]
 internal sealed class DataGrain : Grain, IDataGrain
 {
-    /// <summary>Orleans' registry also stops the timer, which a change of the table would leave for minutes. Only a grain may call
-    /// it.</summary>
+    /// <summary>Only a grain may call Orleans' registry.</summary>
     public async Task<bool> RemoveReminderAsync(GrainId grain, string name)
     {
         var reminders = ServiceProvider.GetRequiredService<IReminderRegistry>();

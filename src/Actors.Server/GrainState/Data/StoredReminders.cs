@@ -95,12 +95,8 @@ internal sealed class StoredReminders(
             : _tables.GetOrAdd(serviceId, Open);
 
     private ReminderStore Open(string serviceId) =>
-        new(
-            services,
-            serviceId,
-            isOnlyShown: true,
-            static () => null,
-            async token => (await silos.RunningAsync(FeatureKinds.Reminders, serviceId, token))[""].Count()
+        new(services, serviceId, isOnlyShown: true, async token =>
+            (await silos.RunningAsync(FeatureKinds.Reminders, serviceId, token))[""].Count()
         );
 
     private async Task<bool> RemoveAsync(string serviceId, GrainId grain, string name, CancellationToken cancellationToken)
@@ -112,12 +108,12 @@ internal sealed class StoredReminders(
             );
         var table = TableOf(serviceId);
         foreach (var id in GrainTypes.ReadingsOf($"{grain}"))
-        {
-            await table.SettleAsync(id, name, cancellationToken);
-            while (await table.FindAsync(id, name, cancellationToken) is { } row)
-                if (await table.RemoveAsync(id, name, row.Version, isScheduled: false, cancellationToken))
+            while (await table.SettleAsync(id, name, cancellationToken) is { } row)
+                if (
+                    await (await table.RowsAsync(cancellationToken)).RemoveAsync(id, name, row.Version, cancellationToken) is { } found
+                    && found.Version == row.Version
+                )
                     return true;
-        }
         return false;
     }
 }

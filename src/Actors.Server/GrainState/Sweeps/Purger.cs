@@ -45,6 +45,18 @@ internal sealed class Purger(
         return (cleared, isLast, token) => TakeAsync(cleared, isLast, waits, token);
     }
 
+    /// <summary>Purges removed reminders beside the passes.</summary>
+    /// <exception cref="PurgeWaitsException">A node cannot take part.</exception>
+    public async Task PurgeRemindersAsync(IEnumerable<string> logs, CancellationToken cancellationToken)
+    {
+        var purges = new PurgeCollector(Logs, GenerationsAsync, time) { OnErasing = RememberAsync };
+        await purges.RequireNodesAsync(cancellationToken);
+        foreach (var table in logs.GroupBy(ReminderLogNames.Around))
+            if (table.Key is not null && await consent.AllowsAsync(Logs, table.Key, cancellationToken))
+                await purges.TakeAsync(table, isLast: true, cancellationToken);
+        health.Count("purged", purges.Purged);
+    }
+
     /// <inheritdoc/>
     public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken) =>
         Task.FromResult(_waits.Lasting(WaitMax, wait => new(ProblemNames.PurgeWaiting, wait.Subject, wait.Reason, wait.Remedy!)));
