@@ -27,6 +27,7 @@ internal sealed record Finding(string Kind, string Subject, string Detail, strin
 internal static class ProblemNames
 {
     public const string StreamDelayed = "stream-delayed",
+        StreamCrashing = "stream-crashing",
         StreamFailures = "stream-failures",
         FeedBehind = "feed-behind",
         FeedRefused = "feed-refused",

@@ -106,12 +106,7 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
 
     public Task<IStreamFailureHandler> GetDeliveryFailureHandler(QueueId queueId) =>
         Task.FromResult<IStreamFailureHandler>(
-            new FailureHandler(
-                _failures.Value,
-                () => _delivered[queueId].Cache,
-                _time,
-                _services.GetRequiredService<ILogger<FailureHandler>>()
-            )
+            new FailureHandler(_failures.Value, () => _delivered[queueId].Cache, _services.GetRequiredService<ILogger<FailureHandler>>())
         );
 
     public async Task<object?> ExecuteCommand(int command, object? arg)
@@ -187,9 +182,17 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
         var cache = new EventCache(_options.CacheBytes, agents.BatchContainerBatchSize, _time);
         var logger = _services.GetRequiredService<ILogger<StreamQueue>>();
         var progress = new ProgressLog(new LogSlots(Registers, $"{log.Name}/progress"));
+        var membership = _services.GetRequiredService<IClusterMembershipService>();
+        var guard = new CrashGuard(
+            progress,
+            _services.GetRequiredService<ILocalSiloDetails>().SiloAddress,
+            silo => membership.CurrentSnapshot.GetSiloStatus(silo) is SiloStatus.Dead or SiloStatus.None,
+            _time
+        );
         var recorder = new ProgressRecorder(
             log,
             progress,
+            guard,
             new LastEventsLog(new LogSlots(Registers, $"{log.Name}/last"), log, _serializer),
             cache,
             Limits,
@@ -197,12 +200,12 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
             logger
         );
         var overdue = new OverdueEvents(log, cache, Failures, agents.MaxEventDeliveryTime, _serializer, _time, logger);
-        _delivered[queueId] = new StreamQueue(log, recorder, cache, overdue, _serializer, _time, logger)
+        _delivered[queueId] = new StreamQueue(log, recorder, guard, cache, overdue, _serializer, _time, logger)
         {
             Drill = _services.GetService<DrillGate>(),
             Erasure = new(IStreamErasure.EventsOf(Name), log, progress, recorder, () => Limits().Retention, _time),
         };
-        var agent = _agents[queueId] = PullingAgent.TakeOver(_services, Name, cache);
+        var agent = _agents[queueId] = PullingAgent.TakeOver(_services, Name, cache, guard, Failures);
         if (queueId == _mapper.GetAllQueues().First())
         {
             var dead = ActivatorUtilities.CreateInstance<DeadAgents>(_services, agent);

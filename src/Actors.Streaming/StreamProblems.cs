@@ -5,6 +5,7 @@ using Actors.Server.Timelines;
 using Actors.Streaming.Agents;
 using Actors.Streaming.Failures;
 using Actors.Streaming.Orleans10;
+using Actors.Streaming.Queues;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.Streaming;
@@ -28,6 +29,7 @@ internal sealed class StreamProblems(StreamAdapterFactory provider, IServiceProv
         var delays = provider.Queues.SelectMany(queue => queue.Here is { } here ? StreamDelay.FindAll(here.Cache, _bound) : []);
         return
         [
+            .. provider.Queues.Select(queue => DescribeCrashes(queue.Number, queue.Here)).OfType<Finding>(),
             .. (await queues.ConfigureAwait(false)).OfType<Finding>(),
             .. Limit(delays.OrderByDescending(static delay => delay.Age).Select(Describe), "have events that wait"),
             .. Limit((await failed.ConfigureAwait(false)).Select(Describe), "have failures"),
@@ -50,6 +52,31 @@ internal sealed class StreamProblems(StreamAdapterFactory provider, IServiceProv
                 "Read the logs of the silos: its agent may be stopped or overloaded.",
                 _time.GetUtcNow() - age
             );
+    }
+
+    private Finding? DescribeCrashes(uint number, StreamQueue? here)
+    {
+        if (here?.Guard is not { Record: { IsCareful: true } record, Calm: var calm } || calm >= record.CarefulFor)
+            return null;
+        var pace = calm.Ticks < 0 ? $"pauses for {Seconds(-calm) + 1} s more" : "delivers one event at a time";
+        var accused = record.Suspects is [.., var last] ? $" A silo died while {Describe(last.Call, here.Cache)} ran alone." : "";
+        return new(
+            ProblemNames.StreamCrashing,
+            $"{provider.Name}, queue {number}",
+            $"Silos have died repeatedly while the events from sequence number {record.From} on waited, so the queue {pace}.{accused}",
+            "Look for a stack overflow or a lack of memory in the output of the silos that died, and correct the subscriber. The queue "
+                + "dead-letters an event that keeps killing its silo, and returns to full speed by itself."
+        );
+    }
+
+    private static string Describe(SubscriberCall call, EventCache cache)
+    {
+        var work = call.Event is not null ? $"the event with sequence number {call.Position}" : "the activation for an event";
+        lock (cache.Lock)
+            return
+                cache.Places.FirstOrDefault(place => place.Lag.Subscription == call.Subscription && place.Subscriber is not null) is { } of
+                ? $"{work} of stream {of.Lag.Stream} in subscriber {of.Subscriber}"
+                : $"{work} in subscription {call.Subscription}";
     }
 
     private Finding Describe(StreamDelay delay)

@@ -154,7 +154,16 @@ public sealed class HandOverTests
         Assert.InRange(leftOut, 1, 4500);
         Assert.Equal(lags[..^leftOut], Lag.Decode(bytes));
         List<ProgressMark> marks = [.. Enumerable.Repeat(new ProgressMark(DateTimeOffset.MaxValue, long.MaxValue, long.MaxValue), 66)];
-        Assert.InRange(JsonSerializer.Serialize(QueueProgress.None with { Marks = marks, Replays = bytes }).Length, 1, 64 * 1024);
+        var crashes = new CrashRecord
+        {
+            Silo = new('s', 70),
+            From = long.MaxValue,
+            Until = long.MaxValue,
+        };
+        for (var death = 0; death < 100; death++)
+            crashes = (crashes with { Running = new(Guid.NewGuid(), long.MaxValue - 1, 60_000) }).AfterBlame(DateTimeOffset.UnixEpoch, 1);
+        var progress = QueueProgress.None with { Marks = marks, Replays = bytes, Crashes = crashes };
+        Assert.InRange(JsonSerializer.Serialize(progress).Length, 1, 64 * 1024);
     }
 
     private static StreamId StreamOf(int number) => StreamId.Create("tests", $"{number}");

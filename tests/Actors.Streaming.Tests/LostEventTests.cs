@@ -22,7 +22,7 @@ public sealed class LostEventTests
     public async Task A_backup_may_know_more_of_the_progress_than_of_the_events()
     {
         var (progress, ahead) = (ProgressOf(_registers), EventPosition.Of(10));
-        await progress.ClaimAsync(ahead, default);
+        await progress.ClaimAsync(ahead, stored => stored, default);
         Assert.True(await progress.TryRecordAsync(known => known with { Delivered = ahead, Kept = ahead }, default));
         await using (var one = new QueueAgent(_registers, _options))
         {
@@ -92,7 +92,7 @@ public sealed class LostEventTests
             TimeProvider.System,
             (_, _, _) => Task.CompletedTask
         );
-        await new FailureHandler(failures, () => agent.Cache, TimeProvider.System, NullLogger.Instance).OnDeliveryFailure(
+        await new FailureHandler(failures, () => agent.Cache, NullLogger.Instance).OnDeliveryFailure(
             GuidId.GetGuidId(_subscription),
             "events",
             A,

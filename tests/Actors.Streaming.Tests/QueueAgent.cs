@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json;
 using Actors.Log;
 using Microsoft.Extensions.DependencyInjection;
@@ -29,9 +30,11 @@ internal sealed class QueueAgent : IAsyncDisposable
         var cache = new EventCache(options.CacheBytes, 1, waitsBy);
         var lastEvents = new LastEventsLog(new LogSlots(registers, $"{Name}/last"), Log, Serializer);
         var progress = ProgressOf(registers);
+        var guard = new CrashGuard(progress, SiloAddress.New(IPAddress.Loopback, 1, 1), _ => true, waitsBy);
         var recorder = new ProgressRecorder(
             Log,
             progress,
+            guard,
             lastEvents,
             cache,
             () => options,
@@ -39,7 +42,7 @@ internal sealed class QueueAgent : IAsyncDisposable
             NullLogger.Instance
         );
         var overdue = new OverdueEvents(Log, cache, Failures, TimeSpan.FromMinutes(1), Serializer, waitsBy, NullLogger.Instance);
-        Queue = new StreamQueue(Log, recorder, cache, overdue, Serializer, waitsBy, NullLogger.Instance)
+        Queue = new StreamQueue(Log, recorder, guard, cache, overdue, Serializer, waitsBy, NullLogger.Instance)
         {
             Erasure = new("events", Log, progress, recorder, () => options.Retention, recordsBy ?? TimeProvider.System),
         };

@@ -98,7 +98,7 @@ public sealed class RestoredQueueTests
         if (isFromLog)
         {
             var progress = ProgressOf(restored);
-            await progress.ClaimAsync(end, default);
+            await progress.ClaimAsync(end, stored => stored, default);
             await progress.TryRecordAsync(known => known with { Delivered = end }, default);
         }
         await using var agent = new QueueAgent(restored, _options);
@@ -123,7 +123,7 @@ public sealed class RestoredQueueTests
         var first = new MemoryRegisters();
         await AppendAsync(first, 0, 2);
         var (progress, ahead) = (ProgressOf(first), EventPosition.Of(5));
-        await progress.ClaimAsync(ahead, default);
+        await progress.ClaimAsync(ahead, stored => stored, default);
         await progress.TryRecordAsync(known => known with { Delivered = ahead, Kept = ahead }, default);
         await using var agent = new QueueAgent(Restore(first.Decided, Now), _options);
 

@@ -230,6 +230,14 @@ internal static class Reliances
             "Orleans.Streams.PubSubRendezvousGrain"
         ),
         new(
+            "AgentRequest",
+            GuardsData: true,
+            "the events of a batch would be dead-lettered after a silo has died",
+            Streaming,
+            "Orleans.Streams.IStreamConsumerExtension DeliverBatch(GuidId,QualifiedStreamId,IBatchContainer,StreamHandshakeToken",
+            "Orleans.Streams.StreamHandshakeToken CreateDeliveyToken(StreamSequenceToken)"
+        ),
+        new(
             "ListCalls",
             GuardsData: true,
             LostSubscribers,

@@ -39,6 +39,7 @@ internal static class ProblemOrder
         ReminderPaused,
         ReminderDelayed,
         ReminderBacklog,
+        StreamCrashing,
         StreamDelayed,
         StreamFailures,
         ScheduleOverdue,

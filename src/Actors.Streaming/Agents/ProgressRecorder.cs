@@ -1,3 +1,4 @@
+using Actors.Streaming.Failures;
 using Actors.Streaming.Orleans10;
 using Actors.Streaming.Queues;
 using Microsoft.Extensions.Logging;
@@ -7,6 +8,7 @@ namespace Actors.Streaming.Agents;
 /// <summary>Records how far the subscriptions of a queue are, for its next agent, and trims what is no longer kept.</summary>
 /// <param name="log">The events.</param>
 /// <param name="progress">How far they were delivered.</param>
+/// <param name="guard">Claims the progress.</param>
 /// <param name="lastEvents">Where their streams end.</param>
 /// <param name="cache">Where the subscriptions are.</param>
 /// <param name="limits">The retention that counts now.</param>
@@ -14,6 +16,7 @@ namespace Actors.Streaming.Agents;
 internal sealed partial class ProgressRecorder(
     QueueLog log,
     ProgressLog progress,
+    CrashGuard guard,
     LastEventsLog lastEvents,
     EventCache cache,
     Func<WriteOnceStreamOptions> limits,
@@ -89,7 +92,7 @@ internal sealed partial class ProgressRecorder(
     private async Task<QueueProgress> ClaimAsync(CancellationToken cancellationToken)
     {
         var next = await log.NextAsync(cancellationToken).ConfigureAwait(false);
-        return await progress.ClaimAsync(log.Positions.Of(next), cancellationToken).ConfigureAwait(false);
+        return await guard.ClaimAsync(log.Positions.Of(next), cancellationToken).ConfigureAwait(false);
     }
 
     private async Task RecordAsync(Delivery delivery, bool savesAll, TaskCompletionSource<(QueueProgress, long)>? asked = null)

@@ -1,5 +1,6 @@
 using Actors.Infrastructure;
 using Actors.Server.Timelines;
+using Actors.Streaming.Failures;
 using Actors.Streaming.Orleans10;
 using Actors.Streaming.Queues;
 using Microsoft.Extensions.Logging;
@@ -14,6 +15,7 @@ namespace Actors.Streaming.Agents;
 /// </summary>
 /// <param name="log">The events.</param>
 /// <param name="recorder">Records how far they were delivered.</param>
+/// <param name="guard">Counts the deaths of silos.</param>
 /// <param name="cache">The events in memory, and where the subscriptions are.</param>
 /// <param name="overdue">Moves events to the failures.</param>
 /// <param name="serializer">Reads the events.</param>
@@ -21,6 +23,7 @@ namespace Actors.Streaming.Agents;
 internal sealed class StreamQueue(
     QueueLog log,
     ProgressRecorder recorder,
+    CrashGuard guard,
     EventCache cache,
     OverdueEvents overdue,
     Serializer serializer,
@@ -39,6 +42,8 @@ internal sealed class StreamQueue(
     private long _next;
 
     public EventCache Cache => cache;
+
+    public CrashGuard Guard => guard;
 
     /// <summary>Delays the opening of the queue during a restore drill.</summary>
     public DrillGate? Drill { get; init; }
@@ -108,7 +113,7 @@ internal sealed class StreamQueue(
         cache.OnEnding();
         await _beside.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (knowsProgress)
-            await recorder.CloseAsync(timeout).ConfigureAwait(false);
+            await Task.WhenAll(recorder.CloseAsync(timeout), guard.CloseAsync(timeout)).ConfigureAwait(false);
     }
 
     private async Task OpenAsync(CancellationToken cancellationToken)
@@ -150,13 +155,16 @@ internal sealed class StreamQueue(
     /// <summary>Looks after the events that wait, whatever the agent does.</summary>
     private async Task WatchAsync()
     {
-        for (var moving = Task.CompletedTask; ; )
+        for (Task moving = Task.CompletedTask, settling = moving; ; )
         {
             await Task.Delay(WatchEvery, time, cache.Ended).ConfigureAwait(false);
             cache.Ages.Note(cache.FindOldest(), log.Positions.Of(log.Known));
             cache.Subscriptions.WakeExpected();
-            if (moving.IsCompleted)
+            // The pauses after deaths are no fault of the subscriptions that wait.
+            if (moving.IsCompleted && guard.Record.Blamed == 0)
                 moving = overdue.MoveAsync();
+            if (settling.IsCompleted)
+                settling = guard.SettleAsync(cache.Ended);
         }
     }
 }

@@ -61,10 +61,11 @@ internal sealed class FailureIndex
 }
 
 /// <summary>What a failure is about: the first events of an entry, for a subscription.</summary>
-internal readonly record struct FailureKey(StreamId Stream, Guid Subscription, long Position, int Count)
+/// <param name="IsSingle">Whether it has only the last of them. An event that has killed its silo must not stand for earlier ones.</param>
+internal readonly record struct FailureKey(StreamId Stream, Guid Subscription, long Position, int Count, bool IsSingle)
 {
     public static FailureKey Of(Guid subscription, EventBatch events) =>
-        new(events.StreamId, subscription, events.Position, events.First + events.Count);
+        new(events.StreamId, subscription, events.Position, events.First + events.Count, events.Count == 1);
 }
 
 /// <summary>A stream, how many failures it has, and when the oldest one was recorded.</summary>

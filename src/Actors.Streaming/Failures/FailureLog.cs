@@ -27,6 +27,8 @@ internal sealed class FailureLog(
 
     private const int TrimEvery = 64;
 
+    private static readonly TimeSpan RoomEvery = TimeSpan.FromSeconds(1);
+
     private static readonly Counter<long> Failures = new Meter(WriteOnceMeter.Name).CreateCounter<long>(
         "write_once.stream.failures",
         "{failure}",
@@ -89,6 +91,23 @@ internal sealed class FailureLog(
             Failures.Add(1, new KeyValuePair<string, object?>("write_once.stream.provider", provider));
         }
     }
+
+    /// <summary>Records events that the subscriber has had its time for. Waits for room, and tries until they are durable.</summary>
+    public Task AddOfferedAsync(Guid subscription, EventBatch events, FailureCause cause, CancellationToken ended) =>
+        RegisterRetry.UntilKnownAsync(
+            async _ =>
+            {
+                while (!await HasRoomAsync(events.StreamId, wasOffered: true).ConfigureAwait(false))
+                    await Task.Delay(RoomEvery, time, ended).ConfigureAwait(false);
+                await AddAsync(subscription, events, cause).ConfigureAwait(false);
+                return true;
+            },
+            time,
+            ended,
+            // Orleans ignores what a handler of failures throws, and goes on with the next event.
+            static exception =>
+                exception is not ArgumentException
+        );
 
     /// <summary>The streams that have failures.</summary>
     public Task<IReadOnlyList<FailedStream>> FindStreamsAsync(CancellationToken cancellationToken) =>

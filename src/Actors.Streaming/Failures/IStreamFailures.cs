@@ -6,8 +6,8 @@ using Orleans.Streams;
 namespace Actors.Streaming;
 
 /// <summary>
-/// The events of a stream provider that a subscription did not take in time, because it threw or did not answer. They are durable before
-/// Orleans goes on with the next event. A service with the provider's name as its key.
+/// The events of a stream provider that a subscription did not take in time, because it threw, did not answer, or killed its silo.
+/// They are durable before Orleans goes on with the next event. A service with the provider's name as its key.
 /// <code>
 /// var failures = services.GetRequiredKeyedService&lt;IStreamFailures&gt;("events");
 /// foreach (var failure in await failures.ListAsync()) await failures.SendAgainAsync(failure);

@@ -30,6 +30,9 @@ internal sealed class AcceptedEvents : IIncomingGrainCallFilter
             Refused = new[] { trouble.Refused, exception.Data[RefusedKey] as StreamSequenceToken }.Max(),
         };
 
+    /// <summary>For an agent that has delivered the earlier events of the batch singly.</summary>
+    public static void NoteRefused(Exception exception, StreamSequenceToken refused) => exception.Data[RefusedKey] = refused;
+
     public Task Invoke(IIncomingGrainCallContext context) =>
         context.MethodName == AgentCalls.Deliver
         && context.Request.GetArgumentCount() > 2

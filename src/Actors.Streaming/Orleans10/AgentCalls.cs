@@ -1,3 +1,7 @@
+using Actors.Streaming.Failures;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+
 namespace Actors.Streaming.Orleans10;
 
 /// <summary>
@@ -5,8 +9,12 @@ namespace Actors.Streaming.Orleans10;
 /// the silo would take no other queue, and would not stop.
 /// </summary>
 /// <param name="classes">A call waits for a class that has just left.</param>
-internal sealed class AgentCalls(IServiceProvider services, SubscriberClasses classes, [OwnClock] TimeProvider time)
-    : IOutgoingGrainCallFilter
+internal sealed class AgentCalls(
+    IServiceProvider services,
+    SubscriberClasses classes,
+    [OwnClock] TimeProvider time,
+    ILogger<AgentCalls> logger
+) : IOutgoingGrainCallFilter
 {
     public const string Deliver = "DeliverBatch";
 
@@ -16,6 +24,15 @@ internal sealed class AgentCalls(IServiceProvider services, SubscriberClasses cl
     private static readonly GrainType Rendezvous = GrainType.Create("pubsubrendezvous");
 
     private readonly SubscriberPlacement _placement = new(services, time);
+
+    public CallTurns Turns { get; } = new(time);
+
+    /// <summary>It needs the call filters, so it is looked up later.</summary>
+    public IClusterMembershipService Membership => field ??= services.GetRequiredService<IClusterMembershipService>();
+
+    public ILogger Logger => logger;
+
+    public Task SendAsync(IOutgoingGrainCallContext context, string provider) => _placement.InvokeAsync(context, provider, mayMove: true);
 
     public Task Invoke(IOutgoingGrainCallContext context) =>
         context.TargetId.Type == Rendezvous ? _placement.InvokeAsync(context, $"{context.TargetId.Key}".Split('/')[0], mayMove: false)
@@ -29,7 +46,11 @@ internal sealed class AgentCalls(IServiceProvider services, SubscriberClasses cl
         {
             cache.Ended.ThrowIfCancellationRequested();
             await classes.WaitForAsync(context.TargetId, cache.Ended).ConfigureAwait(true);
-            await _placement.InvokeAsync(context, agent.Provider, mayMove: true).WaitAsync(cache.Ended).ConfigureAwait(false);
+            // The subscription of a client ends with its process, and Orleans does not repeat the report of an error.
+            if (context.TargetId.IsClient() || context.MethodName == Tell)
+                await SendAsync(context, agent.Provider).WaitAsync(cache.Ended).ConfigureAwait(false);
+            else
+                await new GuardedCall(context, agent, this, time).RunAsync().ConfigureAwait(false);
             // Otherwise the subscriber has not taken the events, but asks for others.
             if (context.MethodName == Deliver && context.Result is null)
                 cache.Troubles.Forget(subscription, context.TargetId);

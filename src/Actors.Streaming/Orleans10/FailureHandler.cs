@@ -9,11 +9,8 @@ namespace Actors.Streaming.Orleans10;
 /// <param name="failures">Where to record it.</param>
 /// <param name="queue">The cache of their queue. Its agent asks for the handler first.</param>
 /// <param name="logger">For operators.</param>
-internal sealed partial class FailureHandler(FailureLog failures, Func<EventCache> queue, TimeProvider time, ILogger logger)
-    : IStreamFailureHandler
+internal sealed partial class FailureHandler(FailureLog failures, Func<EventCache> queue, ILogger logger) : IStreamFailureHandler
 {
-    private static readonly TimeSpan RoomEvery = TimeSpan.FromSeconds(1);
-
     /// <summary>The subscription goes on with the next event.</summary>
     public bool ShouldFaultSubsriptionOnError => false;
 
@@ -38,15 +35,8 @@ internal sealed partial class FailureHandler(FailureLog failures, Func<EventCach
             return;
         LogFailure(streamProviderName, streamIdentity, subscriber, subscriptionId.Guid, trouble?.Exception);
         foreach (var events in failed.Select(events => events.StartingAt(trouble?.Refused)))
-            await RegisterRetry
-                .UntilKnownAsync(
-                    ended => RecordAsync(subscriptionId.Guid, events, new(subscriber, trouble?.Exception), ended),
-                    time,
-                    cache.Ended,
-                    // Orleans ignores what is thrown here, and goes on with the next event.
-                    static exception =>
-                        exception is not ArgumentException
-                )
+            await failures
+                .AddOfferedAsync(subscriptionId.Guid, events, new(subscriber, trouble?.Exception), cache.Ended)
                 .ConfigureAwait(false);
     }
 
@@ -70,14 +60,6 @@ internal sealed partial class FailureHandler(FailureLog failures, Func<EventCach
         {
             return exception;
         }
-    }
-
-    private async Task<bool> RecordAsync(Guid subscription, EventBatch events, FailureCause cause, CancellationToken ended)
-    {
-        while (!await failures.HasRoomAsync(events.StreamId, wasOffered: true).ConfigureAwait(false))
-            await Task.Delay(RoomEvery, time, ended).ConfigureAwait(false);
-        await failures.AddAsync(subscription, events, cause).ConfigureAwait(false);
-        return true;
     }
 
     [LoggerMessage(

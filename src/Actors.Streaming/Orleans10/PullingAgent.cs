@@ -1,5 +1,6 @@
 using System.Collections;
 using System.Reflection;
+using Actors.Streaming.Failures;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Configuration;
 using Orleans.Internal;
@@ -30,9 +31,9 @@ internal sealed class PullingAgent
 
     private readonly IGrainContext _agent;
 
-    private PullingAgent(IGrainContext agent, string provider, EventCache cache)
+    private PullingAgent(IGrainContext agent, string provider, EventCache cache, CrashGuard guard)
     {
-        (_agent, Provider, Cache) = (agent, provider, cache);
+        (_agent, Provider, Cache, Guard) = (agent, provider, cache, guard);
         (PubSub, Backoff) = ((IStreamPubSub)PubSubField.GetValue(agent)!, (IBackoffProvider)BackoffField.GetValue(agent)!);
         BackoffField.SetValue(agent, new ShortPauses(Backoff));
     }
@@ -43,6 +44,14 @@ internal sealed class PullingAgent
 
     /// <summary>That of its present run.</summary>
     public EventCache Cache { get; private set; }
+
+    /// <inheritdoc cref="Cache"/>
+    public CrashGuard Guard { get; private set; }
+
+    public required FailureLog Failures { get; init; }
+
+    /// <summary>Orleans' <c>MaxEventDeliveryTime</c>.</summary>
+    public required TimeSpan DeliveryMax { get; init; }
 
     /// <inheritdoc cref="Cache"/>
     public AgentPubSub Lookups => (AgentPubSub)PubSubField.GetValue(_agent)!;
@@ -60,13 +69,19 @@ internal sealed class PullingAgent
     public Dictionary<StreamId, Task> Leaving { get; } = [];
 
     /// <summary>Takes over the agent that calls. Orleans asks for a cache in its turn, before it reads.</summary>
-    public static PullingAgent TakeOver(IServiceProvider services, string provider, EventCache cache)
+    public static PullingAgent TakeOver(IServiceProvider services, string provider, EventCache cache, CrashGuard guard, FailureLog failures)
     {
-        var inactivity = services.GetOptionsByName<StreamPullingAgentOptions>(provider).StreamInactivityPeriod;
-        var period = TimeSpan.FromSeconds(Math.Clamp(inactivity.TotalSeconds / 10, 0.1, 180));
+        var options = services.GetOptionsByName<StreamPullingAgentOptions>(provider);
+        var period = TimeSpan.FromSeconds(Math.Clamp(options.StreamInactivityPeriod.TotalSeconds / 10, 0.1, 180));
         var context = services.GetRequiredService<IGrainContextAccessor>().GrainContext!;
-        var agent = Of(context) ?? new(context, provider, cache) { TidyingPeriod = period };
-        agent.Cache = cache;
+        var agent = Of(context)
+            ?? new(context, provider, cache, guard)
+            {
+                TidyingPeriod = period,
+                Failures = failures,
+                DeliveryMax = options.MaxEventDeliveryTime,
+            };
+        (agent.Cache, agent.Guard) = (cache, guard);
         context.SetComponent(agent);
         PubSubField.SetValue(context, ActivatorUtilities.CreateInstance<AgentPubSub>(services, agent));
         return agent;

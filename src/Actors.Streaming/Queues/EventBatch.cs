@@ -116,6 +116,9 @@ internal sealed class EventBatch : IBatchContainer
             yield return Part(Place, place + 1, last - place);
     }
 
+    /// <summary>Each event alone, under its own token.</summary>
+    public IEnumerable<EventBatch> Split() => Enumerable.Range(First, Count).Select(place => Part(place, place, 1));
+
     /// <summary>A batch without events. It only stands for a token.</summary>
     public static EventBatch StandIn(StreamId stream, StreamSequenceToken token) =>
         new(serializer: null!)

@@ -15,7 +15,11 @@ internal sealed class ProgressLog(LogSlots slots)
 
     private readonly Guid _agent = Guid.NewGuid();
     private readonly AppendCursor _cursor = new(slots.Name, slots.DecideAsync);
-    private QueueProgress _last = QueueProgress.None;
+    private readonly SemaphoreSlim _writing = new(1);
+    private volatile QueueProgress _last = QueueProgress.None;
+
+    /// <summary>The last record that this agent has read or written.</summary>
+    public QueueProgress Last => _last;
 
     /// <summary>How far the queue was delivered, by any agent.</summary>
     /// <exception cref="RegisterException">There was no answer.</exception>
@@ -27,20 +31,39 @@ internal sealed class ProgressLog(LogSlots slots)
 
     /// <summary>Makes this agent the one whose progress counts.</summary>
     /// <param name="end">The position behind all events of the queue.</param>
+    /// <param name="change">What else the claim records.</param>
     /// <returns>How far the queue was delivered.</returns>
     /// <exception cref="RegisterException">The outcome is unknown. Claim again.</exception>
-    public async Task<QueueProgress> ClaimAsync(long end, CancellationToken cancellationToken)
+    public async Task<QueueProgress> ClaimAsync(long end, Func<QueueProgress, QueueProgress> change, CancellationToken cancellationToken)
     {
-        await ReadAsync(cancellationToken).ConfigureAwait(false);
-        await TryWriteAsync(() => _last.Within(end), cancellationToken).ConfigureAwait(false);
-        return _last;
+        await _writing.WaitAsync(cancellationToken).ConfigureAwait(false);
+        try
+        {
+            await ReadAsync(cancellationToken).ConfigureAwait(false);
+            await TryWriteAsync(() => change(_last.Within(end)), cancellationToken).ConfigureAwait(false);
+            return _last;
+        }
+        finally
+        {
+            _writing.Release();
+        }
     }
 
     /// <summary>Records progress.</summary>
     /// <returns>False if another agent has claimed the queue, and nothing was recorded.</returns>
     /// <exception cref="RegisterException">The outcome is unknown. Record again.</exception>
-    public Task<bool> TryRecordAsync(Func<QueueProgress, QueueProgress> change, CancellationToken cancellationToken) =>
-        TryWriteAsync(() => _last.Agent == _agent ? change(_last) : null, cancellationToken);
+    public async Task<bool> TryRecordAsync(Func<QueueProgress, QueueProgress> change, CancellationToken cancellationToken)
+    {
+        await _writing.WaitAsync(cancellationToken).ConfigureAwait(false);
+        try
+        {
+            return await TryWriteAsync(() => _last.Agent == _agent ? change(_last) : null, cancellationToken).ConfigureAwait(false);
+        }
+        finally
+        {
+            _writing.Release();
+        }
+    }
 
     /// <summary>Makes the nodes forget the earlier records now: they name the streams that lagged.</summary>
     public Task TrimAsync(CancellationToken cancellationToken) => slots.TrimAsync(_cursor.Next - 1, cancellationToken);

@@ -26,9 +26,16 @@ internal sealed record QueueProgress(Guid Agent, long Delivered, long Kept, IRea
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<AgeMark>? Ages { get; init; }
 
+    /// <summary>Null if the last agent was of 0.9.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public CrashRecord? Crashes { get; init; }
+
     /// <summary>Where the next agent begins.</summary>
     [JsonIgnore]
     public long Begin => Math.Max(Delivered, Passed);
+
+    /// <summary>The position of the first event that a subscription may lack, also in a replay.</summary>
+    public long FindOldest() => Lag.Decode(Replays).Select(static lag => lag.Position).Append(Delivered).Min();
 
     /// <summary>The progress in a queue that ends at a position. A backup may know more of the progress than of the events. The events that
     /// follow were delivered to no subscription.</summary>
