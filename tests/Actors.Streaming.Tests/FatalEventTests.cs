@@ -52,7 +52,7 @@ public sealed class FatalEventTests
         var (deaths, taken) = (new int[3], new List<int>());
         while (!taken.Contains(2))
         {
-            var (number, node, done) = await DistantSubscriber.Calls.Reader.ReadAsync(Token);
+            var (number, node, done) = await NextCallAsync();
             if (number == 0 || (number == 1 && deaths[1] == 0))
             {
                 Assert.InRange(++deaths[number], 1, 6);
@@ -65,8 +65,21 @@ public sealed class FatalEventTests
         }
 
         Assert.Equal([1, 2], taken.Distinct());
-        var failure = Assert.Single(await cluster.Services("n1").GetRequiredKeyedService<IStreamFailures>("events").ListAsync(Token));
+        var failure = Assert.Single(await ListAsync());
         Assert.Equal((0, "A silo died 2 times while this event ran alone."), (failure.GetEvents<int>().Single().Event, failure.Exception));
+
+        async Task<(int Event, string Node, TaskCompletionSource Done)> NextCallAsync()
+        {
+            await Eventually.IsAsync("the subscriber gets an event", async () =>
+            {
+                Assert.DoesNotContain(await ListAsync(), dead => dead.GetEvents<int>().Any(each => each.Event != 0));
+                return DistantSubscriber.Calls.Reader.TryPeek(out _);
+            });
+            return await DistantSubscriber.Calls.Reader.ReadAsync(Token);
+        }
+
+        Task<IReadOnlyList<StreamFailure>> ListAsync() =>
+            cluster.Services("n1").GetRequiredKeyedService<IStreamFailures>("events").ListAsync(Token);
     }
 
     [Theory(Timeout = Hang.AfterMs)]
