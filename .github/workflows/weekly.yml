@@ -1,4 +1,4 @@
-# Shows within a week if a new Orleans breaks the build or the tests, and runs seeded worlds that no earlier week has run.
+# Shows within a week if a new Orleans breaks the build or the tests, and runs seeded worlds that no earlier week has run, and reminders under faults.
 name: weekly
 
 on:
@@ -27,3 +27,14 @@ jobs:
         simulate="dotnet run -c Release --project verification/Actors.Simulation -- run --seeds $first..$((first + worlds - 1))"
         echo "To replay: git checkout $GITHUB_SHA && $simulate"
         $simulate
+
+  reminders:
+    uses: ./.github/workflows/check.yml
+    with:
+      name: reminders
+      command: |
+        apt-get install -y -qq iproute2 jq python3
+        tests/chaos/shop/build artifacts/alarms alarms
+        export BIN=$PWD/artifacts/alarms
+        tests/chaos/reminders 900
+        tests/chaos/reminders overflow
