@@ -19,13 +19,17 @@ internal sealed record Costs(double Syncs, double Bytes)
         return new(await SyncsAsync(token) - Syncs, bytes);
     }
 
-    private static async Task<double> SyncsAsync(CancellationToken token)
-    {
-        var pages = await Task.WhenAll(
+    /// <summary>The registers that have been decided so far. Each server is an acceptor of all of them.</summary>
+    public static async Task<double> DecisionsAsync(CancellationToken token) =>
+        (await MetricsAsync(token)).Max(page => NumberAfter(page, "write_once_registers_decided_total{", "} "));
+
+    private static async Task<double> SyncsAsync(CancellationToken token) =>
+        (await MetricsAsync(token)).Sum(page => NumberAfter(page, "write_once_store_write_duration_seconds_count", "} "));
+
+    private static Task<string[]> MetricsAsync(CancellationToken token) =>
+        Task.WhenAll(
             Enumerable.Range(0, SiloSettings.Count).Select(node => Http.GetStringAsync($"{SiloCluster.HttpOf(node)}/metrics", token))
         );
-        return pages.Sum(page => NumberAfter(page, "write_once_store_write_duration_seconds_count", "} "));
-    }
 
     private static double LoopbackBytes() => NumberAfter(File.ReadAllText("/proc/self/net/dev"), " lo:", ":");
 

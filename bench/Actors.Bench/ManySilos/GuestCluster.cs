@@ -28,6 +28,11 @@ internal sealed class GuestCluster : IAsyncDisposable
 
     public bool OnPostgres => Name == SilosPlan.Postgres;
 
+    /// <summary>The disk of the first server; null unless the part slows it.</summary>
+    public SlowDisk? Disk { get; private set; }
+
+    public IReadOnlyList<int> ProcessIds => _running!.ProcessIds;
+
     private int Servers => OnPostgres || _part == SilosPart.Nodes ? 0 : SiloSettings.Count;
 
     /// <summary>Starts the servers, and a process without silos.</summary>
@@ -46,7 +51,12 @@ internal sealed class GuestCluster : IAsyncDisposable
         {
             if (cluster.OnPostgres)
                 cluster._postgres = await PostgresServers.StartAsync(directory, replicates: false, progress, token);
-            var servers = Enumerable.Range(0, cluster.Servers).Select(node => SiloCluster.Server(directory, node, build.Node));
+            var servers = Enumerable.Range(0, cluster.Servers).Select(node => SiloCluster.Server(directory, node, build.Node)).ToArray();
+            if (part == SilosPart.Lists)
+            {
+                cluster.Disk = await SlowDisk.BuildAsync(directory, token);
+                servers[0] = cluster.Disk.Under(servers[0], delay: RemindersRun.SlowSync);
+            }
             cluster._running = await cluster.StartAsync([.. servers, cluster.Process(0)], token);
             return cluster;
         }
@@ -72,8 +82,14 @@ internal sealed class GuestCluster : IAsyncDisposable
     /// <param name="measure">Gets the process, and a way to give it orders.</param>
     public async Task WithNewGuestAsync(Func<RunningSystem, Func<GuestOrder, Task<Measurement>>, Task> measure, CancellationToken token)
     {
-        await using var guest = await StartAsync([Process(Silos)], token);
-        await measure(guest, order => guest.AwaitAsync(limit => SendAsync(Silos, order, limit)));
+        // The number 0 belongs to the cluster's process, even if that has no silo.
+        var first = Math.Max(Silos, 1);
+        await using var guest = await StartAsync([Process(first)], token);
+        await measure(guest, order =>
+            order is GuestOrder.Set or GuestOrder.CatchUp
+                ? guest.GuardAsync(stop => SendAsync(first, order, stop))
+                : guest.AwaitAsync(limit => SendAsync(first, order, limit))
+        );
         await guest.StopAsync(0);
     }
 

@@ -12,10 +12,21 @@ namespace Actors.Bench.ManySilos;
 [JsonDerivedType(typeof(Drain), nameof(Drain))]
 [JsonDerivedType(typeof(Produce), nameof(Produce))]
 [JsonDerivedType(typeof(Weigh), nameof(Weigh))]
+[JsonDerivedType(typeof(Set), nameof(Set))]
+[JsonDerivedType(typeof(Forget), nameof(Forget))]
+[JsonDerivedType(typeof(List), nameof(List))]
+[JsonDerivedType(typeof(Register), nameof(Register))]
+[JsonDerivedType(typeof(Watch), nameof(Watch))]
+[JsonDerivedType(typeof(Activate), nameof(Activate))]
+[JsonDerivedType(typeof(CatchUp), nameof(CatchUp))]
 internal abstract record GuestOrder
 {
     /// <summary>Starts silos until the process has so many, and waits until Orleans has loaded their reminders.</summary>
-    public sealed record Grow(int Silos) : GuestOrder;
+    public sealed record Grow(int Silos) : GuestOrder
+    {
+        /// <summary>Whether their reminders have a <see cref="ClockOfYesterday"/>.</summary>
+        public bool IsYesterday { get; init; }
+    }
 
     /// <summary>Waits until each silo knows of so many silos, and the cluster has its latest format. Pauses the schedule.</summary>
     public sealed record Agree(int Silos) : GuestOrder;
@@ -37,4 +48,29 @@ internal abstract record GuestOrder
 
     /// <summary>Measures the heap, and the bytes that the process has fetched since its start.</summary>
     public sealed record Weigh : GuestOrder;
+
+    /// <summary>Has so many <see cref="TickedUser"/> grains register the reminders with the numbers from 0.</summary>
+    public sealed record Set(int Reminders, int Users, TimeSpan Due, TimeSpan Period) : GuestOrder
+    {
+        /// <summary>Each due time is longer by a random part of this time.</summary>
+        public TimeSpan Spread { get; init; }
+    }
+
+    /// <summary>Has the first user remove a range of reminders.</summary>
+    public sealed record Forget(int From, int To) : GuestOrder;
+
+    /// <summary>Measures <c>GetReminders</c> of the first user, which must have so many.</summary>
+    public sealed record List(int Reminders, LoadTimes Times) : GuestOrder;
+
+    /// <summary>Measures registrations by <see cref="GuestReminders.CallersOfSilo"/> callers on each silo.</summary>
+    public sealed record Register(LoadTimes Times) : GuestOrder;
+
+    /// <summary>Counts ticks, decisions and syncs.</summary>
+    public sealed record Watch(TimeSpan Window) : GuestOrder;
+
+    /// <summary>Activates so many users, and measures the heap.</summary>
+    public sealed record Activate(int Users) : GuestOrder;
+
+    /// <summary>Starts a silo, and measures its largest heap until so many reminders have ticked.</summary>
+    public sealed record CatchUp(int Reminders) : GuestOrder;
 }

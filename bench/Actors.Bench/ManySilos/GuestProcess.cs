@@ -9,6 +9,7 @@ using Actors.Server.Clustering;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Orleans.Reminders;
 using Orleans.Reminders.Diagnostics;
 
 namespace Actors.Bench.ManySilos;
@@ -80,7 +81,7 @@ internal sealed class GuestProcess(GuestSettings settings) : IObserver<ReminderE
     private Task<Measurement> RunAsync(GuestOrder order, FetchedBytes? fetched, CancellationToken token) =>
         order switch
         {
-            GuestOrder.Grow grow => NoneAsync(GrowAsync(grow.Silos, token)),
+            GuestOrder.Grow grow => NoneAsync(GrowAsync(grow, token)),
             GuestOrder.Agree agree => NoneAsync(AgreeAsync(agree.Silos, token)),
             GuestOrder.Call call => new GuestLoads(Silos, call.Load).RunAsync(call.Times, hasServers: HasSchedule, token),
             GuestOrder.Occur => EachSecond.MeasureAsync(Silos[0], token),
@@ -88,6 +89,13 @@ internal sealed class GuestProcess(GuestSettings settings) : IObserver<ReminderE
             GuestOrder.Drain drain => new GuestStreams(Silos[0]).DrainAsync(drain.MB, fetched!, token),
             GuestOrder.Produce => NoneAsync(new GuestStreams(Silos[0]).ProduceAsync()),
             GuestOrder.Weigh => WeighAsync(fetched!),
+            GuestOrder.Set set => new GuestReminders(Silos).SetAsync(set, token),
+            GuestOrder.Forget forget => NoneAsync(new GuestReminders(Silos).ForgetAsync(forget.From, forget.To, token)),
+            GuestOrder.List list => new GuestReminders(Silos).ListAsync(list.Reminders, list.Times, token),
+            GuestOrder.Register register => new GuestReminders(Silos).RegisterAsync(register.Times, token),
+            GuestOrder.Watch watch => GuestReminders.WatchAsync(watch.Window, token),
+            GuestOrder.Activate activate => new GuestReminders(Silos).ActivateAsync(activate.Users, token),
+            GuestOrder.CatchUp backlog => GuestReminders.DrainAsync(backlog.Reminders, () => GrowAsync(new(1), token), token),
             _ => throw new UnreachableException(),
         };
 
@@ -98,15 +106,15 @@ internal sealed class GuestProcess(GuestSettings settings) : IObserver<ReminderE
             HeapBytes = GC.GetTotalMemory(forceFullCollection: true),
         };
 
-    private async Task GrowAsync(int count, CancellationToken token)
+    private async Task GrowAsync(GuestOrder.Grow order, CancellationToken token)
     {
-        foreach (var numbers in Enumerable.Range(settings.First + _hosts.Count, count - _hosts.Count).Chunk(StartsAtOnce))
+        foreach (var numbers in Enumerable.Range(settings.First + _hosts.Count, order.Silos - _hosts.Count).Chunk(StartsAtOnce))
         {
-            var hosts = Array.ConvertAll(numbers, number => ActorsHosts.Silo(silo => Configure(silo, number)));
+            var hosts = Array.ConvertAll(numbers, number => ActorsHosts.Silo(silo => Configure(silo, number, order.IsYesterday)));
             _hosts.AddRange(hosts);
             await Task.WhenAll(hosts.Select(host => host.StartAsync(token)));
         }
-        await UntilAsync(() => Volatile.Read(ref _loaded) >= count, token);
+        await UntilAsync(() => Volatile.Read(ref _loaded) >= order.Silos, token);
     }
 
     private async Task AgreeAsync(int count, CancellationToken token)
@@ -122,7 +130,7 @@ internal sealed class GuestProcess(GuestSettings settings) : IObserver<ReminderE
             await EachSecond.PauseAsync(Silos[0], token);
     }
 
-    private void Configure(ISiloBuilder silo, int number)
+    private void Configure(ISiloBuilder silo, int number, bool isYesterday)
     {
         silo.ConfigureLogging(logging =>
             logging.AddSimpleConsole(lines => lines.TimestampFormat = "HH:mm:ss.fff ").SetMinimumLevel(LogLevel.Warning)
@@ -141,9 +149,11 @@ internal sealed class GuestProcess(GuestSettings settings) : IObserver<ReminderE
         if (settings.Part != SilosPart.Nodes)
             silo.UseNode(SiloSettings.Count + number, nodes, "").UseWriteOnce(options => options.Votes = false);
         silo.UseWriteOnceReminders();
+        if (isYesterday)
+            silo.Services.AddKeyedSingleton<TimeProvider, ClockOfYesterday>(ReminderTimeProviderNames.Reminders);
         silo.Services.AddSingleton(services => new KeyValueMap(services.GetRequiredService<IRegisters>()));
         silo.Services.AddSingleton(services => new LockService(services.GetRequiredService<IRegisters>()));
-        if (settings.Part != SilosPart.Reminders)
+        if (settings.Part is SilosPart.Guests or SilosPart.Nodes or SilosPart.Streams)
             GuestStreams.Add(silo, hasBacklog: settings.Part == SilosPart.Streams);
         if (HasSchedule)
             EachSecond.Add(silo.Services);

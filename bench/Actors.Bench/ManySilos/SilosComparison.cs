@@ -27,6 +27,7 @@ internal static class SilosComparison
                 WithEarlier(NameOf(Own, 3, SilosPart.Nodes), NameOf(SilosPlan.Earlier, 3, SilosPart.Nodes)),
                 new("", Own, [SilosPlan.Postgres], [.. Starts()]),
                 new("", Own, [SilosPlan.Earlier], [.. Fetches(plan)]),
+                new("", Own, [SilosPlan.Earlier, SilosPlan.Postgres], [.. RemindersRun.Metrics(plan)]),
             ],
         };
     }
@@ -118,7 +119,7 @@ internal static class SilosComparison
             Aim = Target.AtLeast(new Bound(aim, system, workload)),
         };
 
-    private static Metric AtMost(this Metric metric, double required, double aim, string? system = null) =>
+    public static Metric AtMost(this Metric metric, double required, double aim, string? system = null) =>
         metric with
         {
             Target = Target.AtMost(new Bound(required, system)),

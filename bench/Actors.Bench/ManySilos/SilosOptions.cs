@@ -17,6 +17,18 @@ internal enum SilosPart
 
     /// <summary>The bytes that a backlog and a new producer fetch.</summary>
     Streams,
+
+    /// <summary>The decisions and the CPU time of reminders that tick each minute.</summary>
+    Ticks,
+
+    /// <summary>The heap of a guest that delivers a backlog of ticks.</summary>
+    Overdue,
+
+    /// <summary>Registrations of reminders by the same number of callers on each guest.</summary>
+    Registrations,
+
+    /// <summary><c>GetReminders</c> beside a slow disk, and after many removals.</summary>
+    Lists,
 }
 
 /// <summary>What <c>--silos</c> measures.</summary>
@@ -59,7 +71,7 @@ internal sealed class SilosOptions
 
     private readonly Option<int?> _reminders = OptionKinds.Count(
         "--reminders",
-        "How many reminders --silos stores.",
+        "How many reminders --silos stores; at most 100,000 for ticks, and 10,000 for lists.",
         $"{Whole.Reminders}",
         Whole.Reminders
     );

@@ -16,6 +16,7 @@ internal sealed class SilosRun(SilosPlan plan, BenchSettings settings, Progress 
 
     public override async Task RunAsync(CancellationToken cancellationToken)
     {
+        var reminders = new RemindersRun(plan, settings, progress, Add);
         foreach (var part in plan.Parts)
         {
             await (
@@ -24,6 +25,15 @@ internal sealed class SilosRun(SilosPlan plan, BenchSettings settings, Progress 
                     SilosPart.Guests => MeasureGuestsAsync(cancellationToken),
                     SilosPart.Nodes => WithEarlierAsync(part, clusters => MeasureRatesAsync(clusters, 3, part), cancellationToken),
                     SilosPart.Reminders => EachAsync(part, [Own, SilosPlan.Postgres], MeasureStartsAsync, cancellationToken),
+                    SilosPart.Ticks => WithEarlierAsync(part, reminders.MeasureTicksAsync, cancellationToken),
+                    SilosPart.Overdue => EachAsync(part, [Own, SilosPlan.Earlier], reminders.MeasureBacklogAsync, cancellationToken),
+                    SilosPart.Registrations => MeasureRegistrationsAsync(reminders, cancellationToken),
+                    SilosPart.Lists => EachAsync(
+                        part,
+                        [Own, SilosPlan.Earlier],
+                        (one, _) => reminders.MeasureListsAsync(one),
+                        cancellationToken
+                    ),
                     _ => EachAsync(part, [Own, SilosPlan.Earlier], MeasureFetchesAsync, cancellationToken),
                 }
             );
@@ -46,6 +56,13 @@ internal sealed class SilosRun(SilosPlan plan, BenchSettings settings, Progress 
             }
         }
         await EachAsync(part, [SilosPlan.Postgres], (postgres, _) => MeasureRatesAsync([postgres], many, part), token);
+    }
+
+    private async Task MeasureRegistrationsAsync(RemindersRun reminders, CancellationToken token)
+    {
+        var part = SilosPart.Registrations;
+        await WithEarlierAsync(part, reminders.MeasureRegistrationsAsync, token);
+        await EachAsync(part, [SilosPlan.Postgres], (postgres, _) => reminders.MeasureRegistrationsAsync([postgres]), token);
     }
 
     /// <summary>The clusters take turns at each load, and every other round goes backwards.</summary>

@@ -41,6 +41,10 @@ internal sealed record Measurement(
     [JsonPropertyName("syncs")]
     public double? Syncs { get; init; }
 
+    /// <summary>The registers that are decided for one operation.</summary>
+    [JsonPropertyName("decisions")]
+    public double? Decisions { get; init; }
+
     /// <summary>The bytes on the network for one operation.</summary>
     [JsonPropertyName("bytes")]
     public double? Bytes { get; init; }

@@ -21,8 +21,9 @@ internal sealed class SlowDisk
     }
 
     /// <summary>The same server on this disk.</summary>
-    /// <param name="isNarrow">Whether the write-ahead log takes 1 MB a second. Otherwise each sync takes 20 ms longer.</param>
-    public ServerSpec Under(ServerSpec server, bool isNarrow = false) =>
+    /// <param name="isNarrow">Whether the write-ahead log takes 1 MB a second. Otherwise each sync takes longer.</param>
+    /// <param name="delay">How much longer; by default 20 ms.</param>
+    public ServerSpec Under(ServerSpec server, bool isNarrow = false, TimeSpan? delay = null) =>
         server with
         {
             Program = "env",
@@ -30,7 +31,7 @@ internal sealed class SlowDisk
             [
                 $"LD_PRELOAD={_library}",
                 $"SLOW_WHILE={_switch}",
-                $"SLOW_BY={(isNarrow ? "bytes" : "syncs")}",
+                isNarrow ? "SLOW_BY=bytes" : $"SLOW_BY={(int)(delay?.TotalMilliseconds ?? 20)}",
                 server.Program,
                 .. server.Arguments,
             ],

@@ -1,5 +1,5 @@
 // Preloaded into a server: while the file $SLOW_WHILE exists, each sync takes longer, and appends a byte to that file.
-// With SLOW_BY=bytes, the sync of a write-ahead log takes a microsecond for each new byte. Otherwise each sync takes 20 ms.
+// With SLOW_BY=bytes, the sync of a write-ahead log takes a microsecond for each new byte. Otherwise each sync takes $SLOW_BY ms.
 #define _GNU_SOURCE
 #include <fcntl.h>
 #include <stdio.h>
@@ -22,7 +22,7 @@ static long new_bytes(int file)
 
 static int slowly(long call, int file)
 {
-    long microseconds = strcmp(getenv("SLOW_BY"), "bytes") == 0 ? new_bytes(file) : 20 * 1000;
+    long microseconds = strcmp(getenv("SLOW_BY"), "bytes") == 0 ? new_bytes(file) : atol(getenv("SLOW_BY")) * 1000;
     int count = open(getenv("SLOW_WHILE"), O_WRONLY | O_APPEND | O_CLOEXEC);
     if (count >= 0)
     {
