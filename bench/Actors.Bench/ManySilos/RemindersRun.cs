@@ -14,7 +14,8 @@ internal sealed class RemindersRun(SilosPlan plan, BenchSettings settings, Progr
         Overdue = "overdue ticks",
         Healthy = "a list",
         Slow = "a list beside a slow disk",
-        Removed = "a list after removals";
+        Removed = "a list after removals",
+        Purged = "a list 10 s later";
 
     private const int TickingGuests = 3,
         TickingMax = 100_000,
@@ -51,6 +52,7 @@ internal sealed class RemindersRun(SilosPlan plan, BenchSettings settings, Progr
             },
             new("p99 ms of GetReminders beside a slow disk", Slow, 0, one => one.P99Ms, 2),
             new($"mean ms of GetReminders after {Math.Min(plan.Reminders, RemovedMax)} removals", Removed, 0, MeanMs, 2),
+            new("the same 10 s later", Purged, 0, MeanMs, 2),
         ];
 
     /// <summary>The clusters tick at the same time, so a change of the machine's speed affects all alike.</summary>
@@ -128,8 +130,10 @@ internal sealed class RemindersRun(SilosPlan plan, BenchSettings settings, Progr
         var all = Listed + Math.Min(plan.Reminders, RemovedMax);
         await cluster.OrderAsync(new GuestOrder.Set(all, 1, Hour, Hour));
         await cluster.OrderAsync(new GuestOrder.Forget(Listed, all));
-        // Only once, because a sweep soon purges what was removed.
+        // Only once, because what was removed is soon purged.
         await ListAsync(1, Removed);
+        await cluster.OrderAsync(new GuestOrder.List(Listed, new(TimeSpan.Zero, TimeSpan.FromSeconds(10))));
+        await ListAsync(1, Purged);
 
         async Task ListAsync(int round, string workload) =>
             add(round, cluster.Name, workload, await cluster.OrderAsync(new GuestOrder.List(Listed, settings.Times)));

@@ -26,6 +26,9 @@ internal sealed partial class Agenda<TKey>
 
     public bool HasWork(TimeSpan now, TimeSpan elapsed) => WakeAt <= now || _late.Count > 0 || _paused.Min?.WakeAt <= elapsed;
 
+    /// <summary>Whether so many ticks are due until a time.</summary>
+    public bool HasDue(int count, TimeSpan until) => _waiting.ElementAtOrDefault(count - 1)?.WakeAt <= until;
+
     /// <summary>A silo has left. It may have died of a tick, and before it has told of its changes.</summary>
     public void OnDeparture(TimeSpan now)
     {

@@ -92,7 +92,10 @@ internal sealed class ReminderStore : IDisposable
 
         void Take(string log, ReminderRow? row)
         {
-            if (row is not null)
+            // The ticks in memory share the bytes of their type and name.
+            if (row is not null && rows is [.., var last] && last.Grain.Type == row.Grain.Type && last.Name == row.Name)
+                rows.Add(row with { Grain = new(last.Grain.Type, row.Grain.Key), Name = last.Name });
+            else if (row is not null)
                 rows.Add(row);
         }
     }

@@ -9,8 +9,14 @@ internal sealed partial class ReminderTicker
     /// <summary>After so many steps, notices and answers have their turn.</summary>
     private const int StepsAtOnce = 64;
 
+    /// <summary>Ticks are dense if so many are due within <see cref="Gathering"/>.</summary>
+    private const int StepsToGather = 3;
+
     /// <summary>For how long a tick that may have killed a silo has no other one of its kind beside it.</summary>
     private static readonly TimeSpan AloneMax = TimeSpan.FromSeconds(2);
+
+    /// <summary>Dense ticks are sent together at this interval. Waking the threads for each would cost more than the tick.</summary>
+    private static readonly TimeSpan Gathering = TimeSpan.FromMilliseconds(20);
 
     private ITimer? _alarm;
     private TimeSpan _alarmAt = TickPlan.Never;
@@ -49,6 +55,12 @@ internal sealed partial class ReminderTicker
                 _toStore.Set();
             if (_agenda.WantsBacklog)
                 _toRead.Set();
+            if (_agenda.HasDue(StepsToGather, table.Now + Gathering))
+            {
+                await Task.Delay(Gathering, time, _stopping.Token);
+                _toSend.Set();
+                return;
+            }
         }
         _alarmAt = _agenda.WakeAt;
         var wait = Math.Clamp(Math.Ceiling((_alarmAt - table.Now).TotalMilliseconds), 1, int.MaxValue);

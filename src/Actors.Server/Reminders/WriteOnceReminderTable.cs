@@ -21,6 +21,8 @@ internal sealed class WriteOnceReminderTable(
         new(services, cluster.Value.ServiceId, isOnlyShown: false, silos.CountEarlierAsync)
     );
 
+    private volatile Task _looking = Task.CompletedTask;
+
     /// <summary>Whether a grain makes the call, perhaps through a wrapper of this table. All other callers copy reminders, whose past ticks
     /// have come.</summary>
     public static AsyncLocal<bool> IsRegistration { get; } = new();
@@ -82,8 +84,8 @@ internal sealed class WriteOnceReminderTable(
             cancellationToken
         );
         // A look now and then finds a grain that removes many reminders, and has them purged.
-        if (Random.Shared.Next(ReminderStore.RemovedMax) == 0)
-            ReadRows(grainId, CancellationToken.None).Ignore();
+        if (_looking.IsCompleted && Random.Shared.Next(ReminderStore.RemovedMax) == 0)
+            (_looking = Store.ReadAsync(ReminderSelection.Of(grainId), static _ => { }, CancellationToken.None)).Ignore();
         // Also without a row: an earlier call may have removed it, and failed.
         if (found is null || found.Version == version)
             await silos.TellAsync(key, new(found?.Version ?? 0, Version: 0, TickPlan.Never), endsTicks: true).WaitAsync(cancellationToken);
