@@ -59,7 +59,7 @@ internal sealed partial class Agenda<TKey>(AgendaLimits limits)
                 // A clock that was ahead must not silence the reminders.
                 share.Marks.Set(run, Min(mark, now));
                 if (mark > now)
-                    share.Unstored.UnionWith([TickProgress.IndexOf(run.First), TickProgress.IndexOf(run.Last)]);
+                    share.Unstored.UnionWith(Enumerable.Sequence(TickProgress.IndexOf(run.First), TickProgress.IndexOf(run.Last), 1));
             }
         }
         share.Suspects = limits.Suspects;
@@ -122,8 +122,8 @@ internal sealed partial class Agenda<TKey>(AgendaLimits limits)
     {
         _changed.Clear();
         _leftOut = TickPlan.Never;
-        (_page, _hasStoredBacklog) = (null, false);
-        var longest = now + new TimeSpan(1);
+        _hasStoredBacklog = false;
+        (ClassShare? Share, uint First, bool HasRoom, TimeSpan Since) next = (null, 0, false, now + new TimeSpan(1));
         foreach (var (share, part, stretch) in Stretches)
         {
             var hasRoom = share.Backlog < limits.Backlog && HorizonOf(share, now) > now;
@@ -132,14 +132,12 @@ internal sealed partial class Agenda<TKey>(AgendaLimits limits)
                 stretch.Backlog == 0 ? Min(stretch.RefreshAt, stretch.ReadAt)
                 : hasRoom ? TimeSpan.MinValue
                 : stretch.RefreshAt;
-            if (since < longest)
-                (longest, _page) = (
-                    since,
-                    new(share.Name, part.First, _pages + 1, now, hasRoom) { RefreshAt = Later(now, limits.Refresh) }
-                );
+            if (since < next.Since)
+                next = (share, part.First, hasRoom, since);
         }
-        _pages = _page?.Number ?? _pages;
-        return _page;
+        return _page = next.Share is { } chosen
+            ? new(chosen.Name, chosen.RangeFrom(next.First), ++_pages, now, next.HasRoom) { RefreshAt = Later(now, limits.Refresh) }
+            : null;
     }
 
     /// <summary>Ends a read.</summary>
@@ -171,7 +169,8 @@ internal sealed partial class Agenda<TKey>(AgendaLimits limits)
             else
                 Know(Add(key, share, hash), plan, now);
         }
-        var own = share.Own(new(page.First, last));
+        var own = share.Own(page.Range with { Last = last });
+        share.IsLarge |= last < page.Range.Last;
         var read = new Stretch(default)
         {
             Page = page.Number,
@@ -256,13 +255,13 @@ internal sealed partial class Agenda<TKey>(AgendaLimits limits)
     }
 }
 
-/// <summary>A read of the rows of a class, from a hash on, for as far as one page goes.</summary>
+/// <summary>A read of the rows of a class, for as far as one page goes.</summary>
 /// <param name="Class">The class.</param>
-/// <param name="First">The hash.</param>
+/// <param name="Range">Where it begins, and where it ends at the latest.</param>
 /// <param name="Number">Rises with each read.</param>
 /// <param name="Began">The time before the read.</param>
 /// <param name="HasRoom">Whether the backlog takes its overdue ticks.</param>
-internal sealed record PageRead(string Class, uint First, long Number, TimeSpan Began, bool HasRoom)
+internal sealed record PageRead(string Class, RingPart Range, long Number, TimeSpan Began, bool HasRoom)
 {
     public TimeSpan RefreshAt { get; set; }
 }

@@ -23,6 +23,16 @@ internal sealed class ClassShare(string name)
     /// <summary>How many more inherited ticks are announced.</summary>
     public int Suspects { get; set; }
 
+    /// <summary>Whether its rows have once needed several pages.</summary>
+    public bool IsLarge { get; set; }
+
+    /// <summary>What a read from a hash on asks for. One page has all rows of a small class, so it passes those of other silos.</summary>
+    public RingPart RangeFrom(uint first)
+    {
+        var rest = new RingPart(first, uint.MaxValue);
+        return IsLarge ? Stretches.In(rest).TakeWhile(run => run.Value is not null).Last().Part with { First = first } : rest;
+    }
+
     /// <summary>The parts that this silo ticks, with their stretches.</summary>
     public List<(RingPart Part, Stretch Stretch)> Own(RingPart within) =>
         [.. from run in Stretches.In(within) where run.Value is not null select (run.Part, run.Value)];

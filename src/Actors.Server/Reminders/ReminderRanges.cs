@@ -102,30 +102,28 @@ internal sealed partial class ReminderRanges(
             }
         );
 
-    /// <summary>Reads about one page of a class from a hash on, and returns the hash up to which it has read all rows.</summary>
-    public async Task<uint> ReadFromAsync(string section, uint first, RowTaker take, CancellationToken cancellationToken)
+    /// <summary>Reads about one page of a part of a class, and returns the hash up to which it has read all rows.</summary>
+    public async Task<uint> ReadStartAsync(string section, RingPart part, RowTaker take, CancellationToken cancellationToken)
     {
         var prefix = KeySpace.Log + section;
-        var page = await ReadPageAsync(
-                new(RangeKind.Heads, prefix, new(ReminderLogNames.PlaceIn(prefix, first)), int.MaxValue),
-                cancellationToken
-            )
-            .ConfigureAwait(false);
-        // The page may end among the reminders of one grain.
-        var open = page.Upto is { } upto ? ReminderLogNames.HashAt(upto.Value.AsSpan(prefix.Length)) : (uint?)null;
-        if (open <= first)
+        var last = new RegisterKey(ReminderLogNames.PlaceIn(prefix, part.Last) + Last);
+        var request = new RangeRequest(RangeKind.Heads, prefix, new(ReminderLogNames.PlaceIn(prefix, part.First)), int.MaxValue)
         {
-            await ReadAsync(section, [new(first, first)], take, cancellationToken).ConfigureAwait(false);
-            return first;
+            Last = last,
+        };
+        var page = await ReadPageAsync(request, cancellationToken).ConfigureAwait(false);
+        // The page may end among the reminders of one grain.
+        var open =
+            page.Upto is { } upto && upto.CompareTo(last) < 0 ? ReminderLogNames.HashAt(upto.Value.AsSpan(prefix.Length)) : (uint?)null;
+        if (open <= part.First)
+        {
+            await ReadAsync(section, [part with { Last = part.First }], take, cancellationToken).ConfigureAwait(false);
+            return part.First;
         }
-        var end = open is null ? null : ReminderLogNames.PlaceIn(prefix, open.Value);
-        await TakeAsync(
-                page.Registers.Where(head => end is null || string.CompareOrdinal(head.Key.Value, end) < 0),
-                take,
-                cancellationToken
-            )
+        var end = open is null ? last.Value : ReminderLogNames.PlaceIn(prefix, open.Value);
+        await TakeAsync(page.Registers.Where(head => string.CompareOrdinal(head.Key.Value, end) < 0), take, cancellationToken)
             .ConfigureAwait(false);
-        return open - 1 ?? uint.MaxValue;
+        return open - 1 ?? part.Last;
     }
 
     private static string LogOf(Head head) => SlotKey.TrySplit(head.Key, out var log, out _) ? log.ToString() : head.Key.Value;

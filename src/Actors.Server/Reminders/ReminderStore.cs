@@ -88,7 +88,7 @@ internal sealed class ReminderStore : IDisposable
     {
         var (rows, section) = (new List<ReminderRow>(), _names.SectionOf(GrainType.Create(page.Class)));
         await OpenAsync(cancellationToken).ConfigureAwait(false);
-        return (rows, await _ranges.ReadFromAsync(section, page.First, Take, cancellationToken).ConfigureAwait(false));
+        return (rows, await _ranges.ReadStartAsync(section, page.Range, Take, cancellationToken).ConfigureAwait(false));
 
         void Take(string log, ReminderRow? row)
         {

@@ -186,7 +186,10 @@ public sealed class ReminderTableTests : IDisposable
         var (read, pages) = (new List<string>(), 0);
         for (var first = 0L; first <= uint.MaxValue; pages++)
         {
-            var (rows, last) = await _other.Store.ReadAsync(new PageRead("test", (uint)first, pages, default, HasRoom: true), Token);
+            var (rows, last) = await _other.Store.ReadAsync(
+                new PageRead("test", new((uint)first, uint.MaxValue), pages, default, HasRoom: true),
+                Token
+            );
             Assert.All(rows, row => Assert.InRange(row.Grain.GetUniformHashCode(), first, last));
             read.AddRange(rows.Select(row => $"{row.Grain} {row.Name}"));
             first = last + 1L;

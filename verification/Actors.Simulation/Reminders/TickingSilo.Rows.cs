@@ -111,7 +111,7 @@ internal sealed partial class TickingSilo
             _isReading = true;
             world.Call(
                 this,
-                () => ReadPage(page.First),
+                () => ReadPage(page.Range),
                 read =>
                 {
                     _agenda.OnPage(page, read.Last, read.Rows, world.Now);
@@ -135,16 +135,16 @@ internal sealed partial class TickingSilo
         }
     }
 
-    private (List<(int, uint, TickPlan)> Rows, uint Last) ReadPage(uint first)
+    private (List<(int, uint, TickPlan)> Rows, uint Last) ReadPage(RingPart range)
     {
         var rows = (
             from row in world.Rows
             let hash = ReminderWorld.HashOf(row.Key)
-            where hash >= first && row.Value.Plan is not null
+            where range.Has(hash) && row.Value.Plan is not null
             orderby hash
             select (row.Key, Hash: hash, row.Value.Plan!.Value)
         ).ToList();
-        var last = rows.Count > PageRows ? rows[PageRows - 1].Hash : uint.MaxValue;
+        var last = rows.Count > PageRows ? rows[PageRows - 1].Hash : range.Last;
         return ([.. rows.Where(row => row.Hash <= last)], last);
     }
 
