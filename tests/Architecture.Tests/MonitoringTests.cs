@@ -104,7 +104,7 @@ public sealed partial class MonitoringTests
             Unit switch
             {
                 null or ['{', .., '}'] => "",
-                "s" => "_seconds",
+                "s" or "seconds" => "_seconds",
                 "By" => "_bytes",
                 "1" when Kind == "Gauge" => byOtlp ? "_ratio" : "",
                 _ => throw new InvalidOperationException($"Add here what each way makes of the unit '{Unit}' of {Name}."),

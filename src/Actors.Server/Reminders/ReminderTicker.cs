@@ -170,7 +170,8 @@ internal sealed partial class ReminderTicker(
         _toStore.Set();
         var survey = _agenda.Survey(table.Now);
         late.OnSurvey(survey.Backlog + survey.Failing.Count);
-        problems.OnSurvey(drill.IsHeld ? new(0, default, []) : survey, _hindrance.OfRows ?? (survey.Backlog > 0 ? _hindrance.OfLease : null));
+        var hindrance = _hindrance.OfRows ?? (survey.Backlog > 0 ? _hindrance.OfLease : null);
+        problems.OnSurvey(drill.IsHeld ? new(0, default, []) : survey, hindrance);
     }
 
     private async Task ReadAsync()

@@ -42,5 +42,6 @@ internal sealed class DrillCalls(DrillGate gate, IServiceProvider services) : IO
 
     /// <summary>A grain may unregister a reminder while its tick waits.</summary>
     private async Task<bool> IsUnregisteredAsync(IOutgoingGrainCallContext tick) =>
-        services.GetService<IReminderTable>() is { } table && await table.ReadRow(tick.TargetId, (string)tick.Request.GetArgument(0)!) is null;
+        services.GetService<IReminderTable>() is { } table
+        && await table.ReadRow(tick.TargetId, (string)tick.Request.GetArgument(0)!) is null;
 }
