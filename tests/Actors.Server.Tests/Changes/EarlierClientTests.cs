@@ -71,6 +71,7 @@ public sealed class EarlierClientTests
             nodes.Services("n2").GetRequiredService<IClusterOperator>()
         );
         var (address, endpoint) = (n1.Addresses["n1"], nodes.Services("n1").GetRequiredService<AcceptorEndpoint>());
+        await Eventually.IsAsync("n1 votes", () => nodes.Services("n1").GetRequiredService<RegisterHost>().Node.VotesAsync("n1"));
         var handshake = await endpoint.HandshakeAsync();
         var read = new AcceptorRequest($"client:{Guid.NewGuid():N}", default, [], [new RegisterMessage(new RegisterKey("a"), new Read())]);
         var batch = BatchCodec.Encode(read with { Epoch = handshake.Epoch }, handshake.ToLayout());
