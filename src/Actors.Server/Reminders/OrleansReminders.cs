@@ -18,9 +18,9 @@ internal sealed class OrleansReminders(OrleansInstruments instruments, ILocalSil
     private readonly Histogram<double> _tardiness = instruments.Meter.CreateHistogram<double>("orleans-reminders-tardiness", "seconds");
     private readonly Counter<int> _delivered = instruments.Meter.CreateCounter<int>("orleans-reminders-ticks-delivered");
 
-    /// <summary>A class of Orleans' service.</summary>
-    public static Type ClassOf(string name) =>
-        typeof(IReminderService).Assembly.GetType($"Orleans.Runtime.ReminderService.{name}", throwOnError: true)!;
+    /// <summary>The class of Orleans' service.</summary>
+    public static Type Service =>
+        field ??= typeof(IReminderService).Assembly.GetType("Orleans.Runtime.ReminderService.LocalReminderService", throwOnError: true)!;
 
     /// <summary>Grains store handles in their states, and take them to silos with other tables.</summary>
     public static IGrainReminder HandleOf(ReminderEntry entry) => (IGrainReminder)NewHandle(entry.GrainId, entry.ReminderName, entry.ETag!);

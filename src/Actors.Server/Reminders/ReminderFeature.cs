@@ -51,7 +51,7 @@ internal static class ReminderFeature
         var create = new ServiceCollection().AddGrainService<ReminderService>()[0].ImplementationFactory!;
         silo.AddSingleton(services => (ReminderService)create(services));
         silo.AddSingleton<TableLifecycle>();
-        var theirs = silo.IndexOf(silo.First(service => service.ServiceType == OrleansReminders.ClassOf("LocalReminderService")));
+        var theirs = silo.IndexOf(silo.First(service => service.ServiceType == OrleansReminders.Service));
         Replace<IGrainService, ReminderService>(silo, theirs);
         Replace<IReminderService, ReminderService>(silo, theirs);
         Replace<ILifecycleParticipant<ISiloLifecycle>, TableLifecycle>(silo, theirs);

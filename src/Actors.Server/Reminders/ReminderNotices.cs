@@ -1,6 +1,7 @@
 using Actors.Protocol;
 using Actors.Protocol.Reminders;
 using Actors.Runtime;
+using Actors.Server.Background;
 using Actors.Server.Calls;
 using Actors.Server.Declarations;
 using Microsoft.Extensions.DependencyInjection;
@@ -50,8 +51,8 @@ internal sealed class ReminderNotices(IServiceProvider services, ReminderShare s
         PauseMax = TimeSpan.FromMilliseconds(500),
         AttemptsMax = TimeSpan.FromMinutes(1);
 
+    private readonly SingleFlight<bool> _purges = new();
     private volatile bool _isDisposed;
-    private int _isPurging;
 
     private SiloService<IReminderOwnerService> Owner => field ??= services.GetRequiredService<SiloService<IReminderOwnerService>>();
 
@@ -78,17 +79,16 @@ internal sealed class ReminderNotices(IServiceProvider services, ReminderShare s
     public void Purge(List<string> logs)
     {
         var node = share.Owners.Active.FirstOrDefault(silo => silo.Manifest?.HasClass(IReminderPurgeGrain.Class) == true);
-        if (node is not null && Interlocked.Exchange(ref _isPurging, 1) == 0)
-            Detached.Run(async () =>
-            {
-                await services
-                    .GetRequiredService<IGrainFactory>()
-                    .GetGrain<IReminderPurgeGrain>(node.Name)
-                    .PurgeAsync(logs)
-                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-                await Task.Delay(ShortWait, time).ConfigureAwait(false);
-                Volatile.Write(ref _isPurging, 0);
-            });
+        if (node is not null)
+            _purges.RunAsync(AskAsync).Ignore();
+
+        async Task<bool> AskAsync()
+        {
+            var purge = services.GetRequiredService<IGrainFactory>().GetGrain<IReminderPurgeGrain>(node.Name).PurgeAsync(logs);
+            await purge.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(ShortWait, time).ConfigureAwait(false);
+            return true;
+        }
     }
 
     public void Dispose() => _isDisposed = true;

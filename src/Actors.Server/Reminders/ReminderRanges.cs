@@ -90,12 +90,10 @@ internal sealed partial class ReminderRanges(
             new ParallelOptions { MaxDegreeOfParallelism = PartsAtOnce, CancellationToken = cancellationToken },
             async (part, token) =>
             {
-                var prefix = KeySpace.Log + section;
-                var last = new RegisterKey(ReminderLogNames.PlaceIn(prefix, part.Last) + Last);
-                for (RegisterKey? after = new(ReminderLogNames.PlaceIn(prefix, part.First)); after?.CompareTo(last) < 0; )
+                var request = RequestFor(section, part);
+                for (var after = request.After; after?.CompareTo(request.Last!.Value) < 0; )
                 {
-                    var page = await ReadPageAsync(new(RangeKind.Heads, prefix, after, int.MaxValue) { Last = last }, token)
-                        .ConfigureAwait(false);
+                    var page = await ReadPageAsync(request with { After = after }, token).ConfigureAwait(false);
                     await TakeAsync(page.Registers, take, token).ConfigureAwait(false);
                     after = page.Upto;
                 }
@@ -105,12 +103,8 @@ internal sealed partial class ReminderRanges(
     /// <summary>Reads about one page of a part of a class, and returns the hash up to which it has read all rows.</summary>
     public async Task<uint> ReadStartAsync(string section, RingPart part, RowTaker take, CancellationToken cancellationToken)
     {
-        var prefix = KeySpace.Log + section;
-        var last = new RegisterKey(ReminderLogNames.PlaceIn(prefix, part.Last) + Last);
-        var request = new RangeRequest(RangeKind.Heads, prefix, new(ReminderLogNames.PlaceIn(prefix, part.First)), int.MaxValue)
-        {
-            Last = last,
-        };
+        var request = RequestFor(section, part);
+        var (prefix, last) = (request.Prefix, request.Last!.Value);
         var page = await ReadPageAsync(request, cancellationToken).ConfigureAwait(false);
         // The page may end among the reminders of one grain.
         var open =
@@ -124,6 +118,13 @@ internal sealed partial class ReminderRanges(
         await TakeAsync(page.Registers.Where(head => string.CompareOrdinal(head.Key.Value, end) < 0), take, cancellationToken)
             .ConfigureAwait(false);
         return open - 1 ?? part.Last;
+    }
+
+    private static RangeRequest RequestFor(string section, RingPart part)
+    {
+        var prefix = KeySpace.Log + section;
+        var last = new RegisterKey(ReminderLogNames.PlaceIn(prefix, part.Last) + Last);
+        return new(RangeKind.Heads, prefix, new(ReminderLogNames.PlaceIn(prefix, part.First)), int.MaxValue) { Last = last };
     }
 
     private static string LogOf(Head head) => SlotKey.TrySplit(head.Key, out var log, out _) ? log.ToString() : head.Key.Value;
