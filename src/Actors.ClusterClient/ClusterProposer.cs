@@ -51,7 +51,7 @@ internal sealed class ClusterProposer : ILogPeers, IDisposable
             _relayed = new RelayListener(nodes, _decided, LookAsync, End, time, logger);
         }
         var layout = handshake.ToLayout();
-        (Cluster, Format, Nodes) = (ClusterOf(handshake), handshake.Format, layout.Nodes);
+        (Cluster, Format, Nodes) = (Handshake.ClusterOf(handshake.Fingerprint), handshake.Format, layout.Nodes);
         // The name is never reused. So no other proposer shares a ballot with this client, and no incarnation must be stored.
         var ids = new ProposerIds(_name, incarnation: 1, Random.Shared);
         _proposer = new ProposerLoop(
@@ -82,9 +82,6 @@ internal sealed class ClusterProposer : ILogPeers, IDisposable
 
     /// <summary>Whether a node shows the fingerprint of another cluster, or nodes contradict each other.</summary>
     public bool IsOver => _isBroken || _routes.IsOver;
-
-    /// <summary>The <see cref="Cluster"/> of a node.</summary>
-    public static string ClusterOf(Handshake node) => node.Fingerprint.Split('@')[0];
 
     /// <summary>A known decision, which never changes in this cluster; null if there is none, or if the cluster may be gone. One that is
     /// set up anew gets another proposer.</summary>

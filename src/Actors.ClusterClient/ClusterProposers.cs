@@ -80,7 +80,7 @@ internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimePr
     /// <exception cref="InvalidOperationException">The logs of this client are those of another cluster than that of a node.</exception>
     public void RequireLogsOf(Handshake node)
     {
-        if (!HasLogs(ClusterProposer.ClusterOf(node)))
+        if (!HasLogs(Handshake.ClusterOf(node.Fingerprint)))
             throw EndedCluster.Refusal();
     }
 
@@ -143,7 +143,8 @@ internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimePr
     {
         await Detached.FromCaller();
         var (started, attempts) = (time.GetTimestamp(), 0);
-        var route = _first.Any();
+        // The last proposer may have begun at a node that is behind.
+        var route = Volatile.Read(ref _current) is null ? _first.Any() : _first.Leave(_first.Any());
         string? refusal = null;
         // On a slow link, every handshake is late. So the earlier attempts stay open beside the next one.
         Dictionary<Task<Handshake>, ClientEndpoint> open = [];

@@ -93,6 +93,9 @@ internal sealed record Handshake(
             layout.Colocates
         );
 
+    /// <summary>The part of a fingerprint that is the same in every epoch.</summary>
+    public static string ClusterOf(string fingerprint) => fingerprint.Split('@')[0];
+
     /// <summary>Whether the node is one of that layout. A node that was removed answers until it is stopped.</summary>
     public bool IsOfMember() => Nodes.Contains(Node);
 

@@ -53,7 +53,7 @@ internal sealed class Routes : IDisposable
     /// <param name="layout">The nodes.</param>
     /// <param name="endpoint">The endpoint at which a node answered the handshake.</param>
     /// <param name="handshake">Its answer.</param>
-    /// <param name="onOver">Called when a node has another fingerprint.</param>
+    /// <param name="onOver">Called when a node is of another cluster, or in a later epoch.</param>
     public Routes(
         Func<long, ClientEndpoint> routes,
         ClusterLayout layout,
@@ -74,7 +74,7 @@ internal sealed class Routes : IDisposable
         Search(afterPause: false);
     }
 
-    /// <summary>Whether a node shows the fingerprint of another cluster.</summary>
+    /// <summary>Whether a node is of another cluster, or in a later epoch.</summary>
     public bool IsOver => _isOver;
 
     /// <summary>When a node of this cluster has last answered.</summary>
@@ -244,11 +244,16 @@ internal sealed class Routes : IDisposable
         Volatile.Write(ref link, endpoint.LinkTo(handshake));
     }
 
+    /// <summary>A removed node hears of later epochs only after seconds, and one that is cut off not at all. It would end each new proposer
+    /// before that has decided anything.</summary>
+    private bool IsBehind(Handshake node) =>
+        node.Epoch < _layout.Epoch && Handshake.ClusterOf(node.Fingerprint) == Handshake.ClusterOf(_fingerprint);
+
     private void Learn(ClientEndpoint endpoint, Handshake handshake)
     {
         lock (_lock)
         {
-            if (_isDisposed)
+            if (_isDisposed || IsBehind(handshake))
                 return;
             if (handshake.Fingerprint != _fingerprint)
                 End();

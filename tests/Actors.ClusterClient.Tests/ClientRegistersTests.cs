@@ -309,6 +309,22 @@ public sealed class ClientRegistersTests
         Assert.NotEqual(name, _nodes.Batches[^1].Request.From);
     }
 
+    [Theory]
+    [InlineData("removed", 1)]
+    [InlineData("removed", FirstRoutes.Count)]
+    [InlineData("n1", 1)]
+    [InlineData("n1", FirstRoutes.Count)]
+    public async Task A_node_that_is_behind_with_the_configuration_ends_no_call(string node, int routes)
+    {
+        _nodes.Move();
+        _nodes.Behind.Add(node);
+        _nodes.NodeOf = route => route < routes ? node : $"n{(route % 3) + 1}";
+        // A vote waits for a disk, and a handshake does not.
+        _nodes.HandshakeDelay = () => Task.Delay(TimeSpan.FromMilliseconds(10), _time);
+        _nodes.BatchDelay = () => Task.Delay(TimeSpan.FromMilliseconds(50), _time);
+        Assert.Equal(Own, (await AdvanceAsync(Registers.ProposeAsync(Key, Own, Cancel))).Proposal);
+    }
+
     [Fact]
     public async Task Nodes_are_told_what_the_client_has_seen_of_the_others()
     {

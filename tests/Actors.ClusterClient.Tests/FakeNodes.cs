@@ -41,7 +41,12 @@ internal sealed class FakeNodes
     /// <summary>How many batches got no answer, because their gateway was <see cref="Silent"/>.</summary>
     public int Unanswered { get; private set; }
 
+    /// <summary>Nodes that have not heard of any <see cref="Move"/>.</summary>
+    public HashSet<string> Behind { get; } = [];
+
     public Func<Task> HandshakeDelay { get; set; } = () => Task.CompletedTask;
+
+    public Func<Task> BatchDelay { get; set; } = () => Task.CompletedTask;
 
     /// <summary>What a node that is asked to wait answers with.</summary>
     public Func<Task<Proposal?>> Waits { get; set; } = () => new TaskCompletionSource<Proposal?>().Task;
@@ -97,7 +102,9 @@ internal sealed class FakeNodes
             _epoch++;
     }
 
-    private string Fingerprint => $"cluster {_setup}{(_epoch == 0 ? "" : $"@{_epoch}")}";
+    private long EpochOf(string node) => Behind.Contains(node) ? 0 : _epoch;
+
+    private string FingerprintOf(string node) => $"cluster {_setup}{(EpochOf(node) is > 0 and var epoch ? $"@{epoch}" : "")}";
 
     private IClientEndpointGrain Endpoint(long route) =>
         Fake<IClientEndpointGrain>(
@@ -111,7 +118,7 @@ internal sealed class FakeNodes
                     if (method.Name == nameof(IClientEndpointGrain.HandshakeAsync))
                         return Gone.Contains(endpoint) ? Task.FromException<Handshake>(Unavailable(endpoint))
                             : Silent.Contains(endpoint) ? new TaskCompletionSource<Handshake>().Task
-                            : DelayAsync(new Handshake(endpoint, Fingerprint, [.. _acceptors.Keys], 3, _epoch, Format));
+                            : DelayAsync(HandshakeDelay, HandshakeOf(endpoint));
                     var (fingerprint, to) = ((string)arguments[0]!, (string)arguments[1]!);
                     if (Gone.Contains(endpoint) || Gone.Contains(to))
                         return Task.FromException<BatchAnswer>(Unavailable(to));
@@ -120,17 +127,21 @@ internal sealed class FakeNodes
                         Unanswered++;
                         return new TaskCompletionSource<BatchAnswer>().Task;
                     }
-                    if (fingerprint != Fingerprint)
+                    if (fingerprint != FingerprintOf(endpoint))
                         return Task.FromResult(default(BatchAnswer));
-                    return Task.FromResult(new BatchAnswer(Process(to, endpoint, (byte[])arguments[2]!), to != endpoint));
+                    if (Behind.Contains(endpoint) || Behind.Contains(to))
+                        return Task.FromException<BatchAnswer>(Unavailable(to));
+                    return DelayAsync(BatchDelay, new BatchAnswer(Process(to, endpoint, (byte[])arguments[2]!), to != endpoint));
                 }
             }
         );
 
-    private async Task<Handshake> DelayAsync(Handshake handshake)
+    private Handshake HandshakeOf(string node) => new(node, FingerprintOf(node), [.. _acceptors.Keys], 3, EpochOf(node), Format);
+
+    private static async Task<T> DelayAsync<T>(Func<Task> delay, T answer)
     {
-        await HandshakeDelay().ConfigureAwait(false);
-        return handshake;
+        await delay().ConfigureAwait(false);
+        return answer;
     }
 
     private byte[] Process(string node, string endpoint, byte[] batch)

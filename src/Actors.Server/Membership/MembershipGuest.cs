@@ -234,7 +234,7 @@ internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposabl
         var handshake = greeting.Handshake;
         lock (_lock)
         {
-            if (_fingerprint is { } known && ClusterOf(known) != ClusterOf(handshake.Fingerprint))
+            if (_fingerprint is { } known && Handshake.ClusterOf(known) != Handshake.ClusterOf(handshake.Fingerprint))
             {
                 // All silos that this one knows are gone, and a change of their table would be wrong in the new cluster.
                 LogIsOver(Name, node);
@@ -258,8 +258,6 @@ internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposabl
             .AddRange(added.Select(node => KeyValuePair.Create(node.Key, NodeAddress.Parse(node.Value))));
         _latest = greeting.Handshake;
     }
-
-    private static string ClusterOf(string fingerprint) => fingerprint.Split('@')[0];
 
     private async Task<BatchAnswer> ProcessAsync(string fingerprint, string to, byte[] batch)
     {
