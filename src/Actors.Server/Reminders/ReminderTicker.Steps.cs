@@ -125,19 +125,14 @@ internal sealed partial class ReminderTicker
     private async Task AnnounceAsync(TickStep<ReminderKey> step)
     {
         _stopping.Token.ThrowIfCancellationRequested();
-        var (rows, announced) = (await table.Store.RowsAsync(_stopping.Token), step.Plan with { Attempts = step.Plan.Attempts + 1 });
-        var row = await rows.NoteAsync(
-            step.Tick.Key,
-            announced.Version,
-            row => row with { Attempts = announced.Attempts },
-            _stopping.Token
-        );
+        var (rows, version, attempts) = (await table.Store.RowsAsync(_stopping.Token), step.Plan.Version, step.Plan.Attempts + 1);
+        var row = await rows.NoteAsync(step.Tick.Key, version, row => row with { Attempts = attempts }, _stopping.Token);
         if (!share.Lease.IsHeld)
             await share.ConfirmAsync();
-        if (Holds() && row?.Version == announced.Version && Agenda<ReminderKey>.MaySend(step))
-            await DeliverAsync(step with { Plan = announced });
+        if (Holds() && row?.Version == version && Agenda<ReminderKey>.MaySend(step))
+            await DeliverAsync(step with { Plan = step.Plan with { Attempts = attempts } });
         else
-            _agenda.OnRead(step, row?.Version == announced.Version ? step.Plan : row?.Plan, table.Now);
+            _agenda.OnRead(step, row?.Version == version ? step.Plan : row?.Plan, table.Now);
     }
 
     private async Task DeliverAsync(TickStep<ReminderKey> step)
@@ -153,12 +148,10 @@ internal sealed partial class ReminderTicker
             await NoteAsync(TryNoteAsync(tick, (plan.Version, step.Sent), _stopped.Token));
         }
         else if (outcome is TickOutcome.Refused && plan.Attempts > 0)
-            await NoteAsync(
-                TryWriteAsync(
-                    rows => rows.NoteAsync(tick.Key, plan.Version, row => row with { Attempts = 0 }, _stopped.Token),
-                    _stopped.Token
-                )
-            );
+            await NoteAsync(TryWriteAsync(ForgetAttemptsAsync, _stopped.Token));
+
+        Task ForgetAttemptsAsync(ReminderRows rows) =>
+            rows.NoteAsync(tick.Key, plan.Version, row => row with { Attempts = 0 }, _stopped.Token);
 
         // A silo that stops does not wait for a quorum here.
         async Task NoteAsync(Task note) => await note.WaitAsync(_stopping.Token).ConfigureAwait(Quietly);

@@ -237,11 +237,7 @@ internal sealed partial class ReminderTicker(
         _agenda.OnStored(failed);
         _toSend.Set();
         foreach (var some in _agenda.Unrecorded(noted).Chunk(WritesAtOnce))
-            if (
-                !Array.TrueForAll(await Task.WhenAll(some.Select(tick => TryNoteAsync(tick, tick.Delivered, cancellationToken))), isNoted =>
-                    isNoted
-                )
-            )
+            if ((await Task.WhenAll(some.Select(tick => TryNoteAsync(tick, tick.Delivered, cancellationToken)))).Contains(false))
                 return;
 
         async Task WriteAsync(TickProgress record)
@@ -272,9 +268,9 @@ internal sealed partial class ReminderTicker(
         }
         catch (Exception exception)
         {
-            if (cancellationToken != _stopped.Token || !cancellationToken.IsCancellationRequested)
-                if (_throttle.IsDue(nameof(LogNotStored)))
-                    LogNotStored(exception);
+            var isLeftToLastStore = cancellationToken == _stopped.Token && _stopped.IsCancellationRequested;
+            if (!isLeftToLastStore && _throttle.IsDue(nameof(LogNotStored)))
+                LogNotStored(exception);
             return false;
         }
     }
