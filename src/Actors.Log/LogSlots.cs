@@ -29,9 +29,6 @@ internal sealed class LogSlots(IRegisters registers, string log, LifeGeneration?
     /// <inheritdoc cref="ILogRegisters.Gate"/>
     public AdmissionGate? Gate => _registers.Gate;
 
-    /// <inheritdoc cref="ILogRegisters.Format"/>
-    public int Format => _registers.Format;
-
     /// <inheritdoc cref="ILogRegisters.Machines"/>
     public RunningMachines? Machines => _registers.Machines;
 

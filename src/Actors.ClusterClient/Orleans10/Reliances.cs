@@ -115,7 +115,6 @@ internal static class Reliances
             SilentReminders,
             "Orleans.Reminders",
             "Orleans.Runtime.ReminderService.LocalReminderService",
-            "Orleans.Runtime.ReminderService.ReminderRegistry",
             "Orleans.ReminderData GrainId ETag .ctor(GrainId,String,String)"
         ),
         new(
