@@ -61,7 +61,7 @@ internal sealed partial class LogDriver : IAsyncDisposable
     {
         (_slots, _replica, _options, _time, _apply) = (slots, replica, options, time, apply);
         (_next, _isStarted) = (replica.Next, role != LogRole.Replica);
-        (_proposed, _failed) = (new OwnProposals(slots.Name), role == LogRole.Appender ? new() : slots.Failed);
+        (_proposed, _failed) = (new OwnProposals(slots.Name, role), role == LogRole.Appender ? new() : slots.Failed);
         _backoff = new AppendBackoff(time, _stopping.Token);
         _gathering = new AppendGathering(Pump);
         (_role, _peer, _latest) = (role, new LogPeer(slots, role, time), role == LogRole.Appender ? new() : null);

@@ -5,15 +5,19 @@ namespace Actors.Log;
 
 /// <summary>What a <see cref="LogDriver"/> has proposed for undecided slots, and the last slot that it has won. Not thread-safe.</summary>
 /// <param name="log">The name of the log.</param>
-internal sealed class OwnProposals(string log)
+/// <param name="role">What the driver does.</param>
+internal sealed class OwnProposals(string log, LogRole role)
 {
+    /// <summary>The silo that delivers a queue waits for each slot. If this driver follows the queue, it belongs to that silo.</summary>
+    private readonly bool _isAwaited = role != LogRole.Replica && log.StartsWith(RestoreHistory.Queues, StringComparison.Ordinal);
+
     private readonly Dictionary<long, (SystemKey Key, Proposal Proposal, SlotBatch Batch)> _open = [];
     private SystemKey? _won;
 
     /// <returns>The key to propose under, which owns the slot if the driver has won the one before.</returns>
     public SystemKey Add(SlotProposal wanted, Proposal encoded)
     {
-        var key = new SystemKey(new SlotKey(log, wanted.Slot), _won) { IsShared = true };
+        var key = new SystemKey(new SlotKey(log, wanted.Slot), _won) { IsShared = true, IsAwaited = _isAwaited };
         _open[wanted.Slot] = (key, encoded, wanted.Batch);
         return key;
     }

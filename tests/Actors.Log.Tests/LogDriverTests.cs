@@ -30,6 +30,18 @@ public sealed class LogDriverTests
         }
     }
 
+    [Theory]
+    [InlineData("streams/shop/events/0", nameof(LogRole.Producer), true)]
+    [InlineData("streams/shop/events/0", nameof(LogRole.Appender), true)]
+    [InlineData("streams/shop/events/0", nameof(LogRole.Replica), false)]
+    [InlineData(Log, nameof(LogRole.Appender), false)]
+    public void Only_the_slots_of_a_queue_that_another_silo_delivers_are_awaited(string log, string role, bool isAwaited)
+    {
+        var proposals = new OwnProposals(log, Enum.Parse<LogRole>(role));
+        var key = proposals.Add(new SlotProposal(0, SlotBatch.Empty), new Proposal(ProposalId.New(), SlotBatch.Empty.Encode()));
+        Assert.Equal(isAwaited, key.IsAwaited);
+    }
+
     /// <summary>Whatever the driver reads next, the log may just have been trimmed.</summary>
     [Fact]
     public async Task A_log_may_be_trimmed_while_its_driver_starts()

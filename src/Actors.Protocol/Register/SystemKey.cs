@@ -29,6 +29,9 @@ public sealed class SystemKey
     /// acceptor that another writer waits.</summary>
     internal bool IsShared { get; init; }
 
+    /// <summary>Whether another process is likely to wait for the slot. Then an idle proposer sends its hints at once.</summary>
+    internal bool IsAwaited { get; init; }
+
     /// <summary>Whether the slot before is a decided version of a state, and no earlier slot is needed.</summary>
     internal bool FollowsVersion { get; init; }
 

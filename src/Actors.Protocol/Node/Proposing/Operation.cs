@@ -29,6 +29,9 @@ internal sealed class Operation(RegisterKey key, Proposal? own, Proposer propose
     /// <summary>Whether its accepts trim the log: see <see cref="Accept.Trims"/>.</summary>
     public bool Trims { get; init; }
 
+    /// <inheritdoc cref="SystemKey.IsAwaited"/>
+    public bool IsAwaited { get; init; }
+
     /// <summary>Whether it ends because an acceptor is in a later generation.</summary>
     public bool IsRefused { get; private set; }
 

@@ -29,6 +29,10 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
     /// <summary>Whether a hint queues. Then a batch will leave after now, because hints never become stale.</summary>
     public bool HasHint => Outbox.HasHint || Reads.HasHint;
 
+    /// <summary>Whether its latest request for a vote found no other vote or hint queued or under way. Then no next batch is in sight
+    /// that would take a hint along.</summary>
+    public bool WasIdle { get; private set; }
+
     public RoundTrips RoundTrips { get; private init; } = new(options);
 
     private Outbox Outbox => field ??= new(_limits);
@@ -89,6 +93,8 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
             Reads.Add(envelope);
             return;
         }
+        if (envelope.Operation is not null)
+            WasIdle = Outbox.Count == 0 && _underWay.Count == _readsUnderWay;
         Outbox.Add(envelope, IsCongested(envelope.PostedAt));
         _isUrgent |= envelope.Operation is not null;
         _isPressing |= envelope is { Operation: not null, Message.Message: not Accept { Ballot.IsPrepared: false } };

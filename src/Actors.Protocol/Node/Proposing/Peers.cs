@@ -110,6 +110,15 @@ internal sealed class Peers(ClusterLayout layout, StoreMarks marks, ProposerOpti
         }
     }
 
+    /// <summary>The same for one node, unless it is busy. Under load, hints that travel alone would double the batches.</summary>
+    public void HurryIfIdle(int node)
+    {
+        if (_all[node] is not { WasIdle: true } peer)
+            return;
+        peer.Hurry();
+        MarkUnsent(peer);
+    }
+
     /// <summary>Something may be ready to be sent to a node.</summary>
     public void MarkUnsent(Peer peer)
     {

@@ -242,7 +242,8 @@ internal sealed class ProposerEngine
             return;
         }
         var trims = slot?.TakeTrim(_peers.Layout.TrimsRide) == true;
-        Open(key, own, new List<Waiter>(1) { waiter }, bound, owns ? slot : null, trims: trims, displaces: slot?.Displaces == true);
+        var (displaces, isAwaited) = (slot?.Displaces == true, slot?.IsAwaited == true);
+        Open(key, own, new List<Waiter>(1) { waiter }, bound, owns ? slot : null, trims: trims, displaces: displaces, isAwaited: isAwaited);
     }
 
     private void Reopen(Operation ended) =>
@@ -264,7 +265,8 @@ internal sealed class ProposerEngine
         SystemKey? owned = null,
         bool wentOn = false,
         bool trims = false,
-        bool displaces = false
+        bool displaces = false,
+        bool isAwaited = false
     )
     {
         var proposer = new Proposer(_peers.Layout.Quorums, _ids.Next(), own) { Displaces = displaces };
@@ -274,6 +276,7 @@ internal sealed class ProposerEngine
             Bound = bound,
             WentOn = wentOn,
             Trims = trims,
+            IsAwaited = isAwaited,
         };
         _open[key] = operation;
         _rounds.Begin(operation, owned, _now);

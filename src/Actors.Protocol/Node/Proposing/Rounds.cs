@@ -147,6 +147,8 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
             if (!learn.IsHeld)
                 operation.Straggler = (i, learn);
             peers.Hint(operation.Acceptors.AsSpan(i, 1), new RegisterMessage(operation.Key, learn, operation.Generation), now);
+            if (operation.IsAwaited)
+                peers.HurryIfIdle(operation.Acceptors[i]);
         }
     }
 

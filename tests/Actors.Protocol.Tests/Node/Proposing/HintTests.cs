@@ -87,6 +87,29 @@ public sealed class HintTests
     }
 
     [Fact]
+    public void An_idle_proposer_tells_an_awaited_slot_at_once()
+    {
+        for (var slot = 0; slot < 3; slot++)
+        {
+            var hints = Vote(ProposeAwaited(slot));
+            Assert.Equal(3, hints.Count);
+            Assert.All(hints, batch => Assert.IsType<Learn>(Assert.Single(batch.Messages).Message));
+            Vote(hints);
+        }
+    }
+
+    /// <summary>Otherwise a producer in a loop would send twice the batches.</summary>
+    [Fact]
+    public void Awaited_slots_that_follow_each_other_closely_take_their_hints_along()
+    {
+        var hints = Vote(ProposeAwaited(0));
+        List<Batch> accepts = [.. ProposeAwaited(1), .. Vote(hints)];
+        Assert.Empty(Vote(accepts));
+        for (var slot = 2; slot < 5; slot++)
+            Assert.Empty(Vote(ProposeAwaited(slot)));
+    }
+
+    [Fact]
     public void All_nodes_are_told_in_the_same_way_to_forget_slots()
     {
         var below = new SlotKey("orders", 7);
@@ -103,6 +126,26 @@ public sealed class HintTests
             BatchCodec.Encode(new AcceptorRequest("n1", default, batch.Messages), Given.ThreeNodes, confirmedFrom),
             Given.ThreeNodes
         );
+
+    private List<Batch> ProposeAwaited(long slot)
+    {
+        var key = new SystemKey(new SlotKey("queue", slot)) { IsAwaited = true };
+        _engine.Propose(_caller, key.Key, Proposal(), Ms(1000), Ms(0), key);
+        return [.. _engine.TakeEffects()?.Batches ?? []];
+    }
+
+    /// <returns>What is sent after the replies.</returns>
+    private List<Batch> Vote(List<Batch> batches)
+    {
+        foreach (var batch in batches)
+            _engine.OnReplies(
+                batch,
+                [.. batch.Messages.Select(sent => sent.Message is Learn ? new Learned() : Agree(sent.Message))],
+                default,
+                Ms(0)
+            );
+        return [.. _engine.TakeEffects()?.Batches ?? []];
+    }
 
     private Effects Decide(RegisterKey key)
     {
