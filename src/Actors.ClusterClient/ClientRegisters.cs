@@ -78,6 +78,11 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
 
     bool ILogRegisters.IsRelayed(SlotKey slot) => _proposers.Current?.IsRelayed(slot) == true;
 
+    bool ILogRegisters.HasArrived(SlotKey slot) => _proposers.Current?.HasArrived(slot) == true;
+
+    Task ILogRegisters.GatherAsync(CancellationToken cancellationToken) =>
+        _proposers.Current?.GatherAsync(cancellationToken) ?? Task.CompletedTask;
+
     /// <inheritdoc/>
     public Task<Outcome> ProposeAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken = default)
     {

@@ -31,6 +31,9 @@ internal sealed class ClusterProposer : ILogPeers, IDisposable
     private readonly QuorumProbe _quorum;
     private readonly TimeProvider _time;
     private readonly string _name = ClientName.New();
+
+    /// <summary>A node that is no acceptor of a slot learns of it only on request, so a follower that pauses would fall behind.</summary>
+    private readonly bool _relayGathers;
     private volatile bool _isBroken;
 
     /// <param name="endpoint">The endpoint at which a node answered the handshake.</param>
@@ -52,6 +55,7 @@ internal sealed class ClusterProposer : ILogPeers, IDisposable
         }
         var layout = handshake.ToLayout();
         (Cluster, Format, Nodes) = (Handshake.ClusterOf(handshake.Fingerprint), handshake.Format, layout.Nodes);
+        _relayGathers = _relayed is not null && layout.AcceptorsOfAll is not null;
         // The name is never reused. So no other proposer shares a ballot with this client, and no incarnation must be stored.
         var ids = new ProposerIds(_name, incarnation: 1, Random.Shared);
         _proposer = new ProposerLoop(
@@ -112,6 +116,13 @@ internal sealed class ClusterProposer : ILogPeers, IDisposable
 
     /// <inheritdoc cref="ILogRegisters.IsRelayed"/>
     public bool IsRelayed(SlotKey slot) => _relayed?.IsRelayed(slot) == true;
+
+    /// <inheritdoc cref="ILogRegisters.HasArrived"/>
+    public bool HasArrived(SlotKey slot) => _decided.Knows(slot.Key);
+
+    /// <inheritdoc cref="ILogRegisters.GatherAsync"/>
+    public Task GatherAsync(CancellationToken cancellationToken) =>
+        _relayGathers ? _relayed!.GatherAsync(cancellationToken) : Task.CompletedTask;
 
     /// <summary>Makes all nodes forget the slots of a log below one, with the next messages to them.</summary>
     public void Trim(SlotKey below) => _proposer.Trim(below);

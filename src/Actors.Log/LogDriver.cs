@@ -105,6 +105,9 @@ internal sealed partial class LogDriver : IAsyncDisposable
         }
     }
 
+    /// <summary>Lets the follower pause while no caller needs the slots; null if all slots are needed at once.</summary>
+    public SlotDemand? Demand { get; init; }
+
     /// <summary>Why the driver has ended; null while it runs.</summary>
     public Exception? Broken { get; private set; }
 

@@ -9,7 +9,7 @@ namespace Actors.Log;
 /// slot for a gap. It outlasts failures. While this node appends, the follower pauses, because the driver learns the decisions anyway.
 /// </summary>
 /// <remarks>If a node relays the slots, that node looks for gaps, and the follower reads only when it is far behind: a read asks each
-/// acceptor.</remarks>
+/// acceptor. It also pauses before each poll that no caller needs: see <see cref="SlotDemand"/>.</remarks>
 internal sealed class LogFollower(LogSlots slots, LogDriver driver, LogOptions options, TimeProvider time)
 {
     private const int SlotsBetweenLooks = 32;
@@ -22,6 +22,7 @@ internal sealed class LogFollower(LogSlots slots, LogDriver driver, LogOptions o
     private TimeSpan _gapCheck = options.GapCheck,
         _pause = Pause;
     private int _block = 1;
+    private bool _isLookDue;
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
@@ -37,8 +38,9 @@ internal sealed class LogFollower(LogSlots slots, LogDriver driver, LogOptions o
                     await Task.Delay(_pause - since, time, cancellationToken).ConfigureAwait(false);
                 else if (_block > 1)
                     await LearnAsync(next, _block, cancellationToken).ConfigureAwait(false);
-                else
-                    await WaitAsync(next, cancellationToken).ConfigureAwait(false);
+                // The slots of one answer are applied together. A look between them would take the rest for a backlog.
+                else if (await WaitAsync(next, cancellationToken).ConfigureAwait(false) && !slots.HasArrived(next + 1))
+                    await LookOrPauseAsync(next, cancellationToken).ConfigureAwait(false);
             }
             catch (Exception) when (!cancellationToken.IsCancellationRequested)
             {
@@ -52,7 +54,8 @@ internal sealed class LogFollower(LogSlots slots, LogDriver driver, LogOptions o
         }
     }
 
-    private async Task WaitAsync(long next, CancellationToken cancellationToken)
+    /// <returns>Whether the wait has brought the slot.</returns>
+    private async Task<bool> WaitAsync(long next, CancellationToken cancellationToken)
     {
         using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var decided = slots.WaitAsync(next, over.Token);
@@ -66,14 +69,14 @@ internal sealed class LogFollower(LogSlots slots, LogDriver driver, LogOptions o
             {
                 driver.OnDecided(next, await decided.ConfigureAwait(false));
                 (_gapCheck, _pause) = (options.GapCheck, Pause);
-                if (next % SlotsBetweenLooks == 0 && await MayBeBehindAsync(next, cancellationToken).ConfigureAwait(false))
-                    _block = 2;
+                _isLookDue |= next % SlotsBetweenLooks == 0;
             }
             // This node has appended before another one did.
             else if (first == moved)
                 (_gapCheck, _pause) = (options.GapCheck, 2 * _pause < PauseMax ? 2 * _pause : PauseMax);
             else
                 await CheckGapAsync(next, cancellationToken).ConfigureAwait(false);
+            return first == decided;
         }
         finally
         {
@@ -85,6 +88,16 @@ internal sealed class LogFollower(LogSlots slots, LogDriver driver, LogOptions o
                 TaskScheduler.Default
             );
         }
+    }
+
+    /// <param name="last">The last slot that has arrived.</param>
+    private async Task LookOrPauseAsync(long last, CancellationToken cancellationToken)
+    {
+        (var looks, _isLookDue) = (_isLookDue, false);
+        if (looks && await MayBeBehindAsync(last, cancellationToken).ConfigureAwait(false))
+            _block = 2;
+        else if (driver.Demand is { } demand && slots.IsRelayed(last + 1) && demand.FindNext() is { } needed)
+            await Task.WhenAny(needed, slots.GatherAsync(cancellationToken)).ConfigureAwait(false);
     }
 
     /// <summary>Whether reading in blocks may pay. A relay brings several slots at once, unless its node has to read them too.</summary>

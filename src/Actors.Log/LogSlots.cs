@@ -101,6 +101,12 @@ internal sealed class LogSlots(IRegisters registers, string log, LifeGeneration?
     /// <inheritdoc cref="ILogRegisters.IsRelayed"/>
     public bool IsRelayed(long slot) => _registers.IsRelayed(new SlotKey(Name, slot));
 
+    /// <inheritdoc cref="ILogRegisters.HasArrived"/>
+    public bool HasArrived(long slot) => _registers.HasArrived(new SlotKey(Name, slot));
+
+    /// <inheritdoc cref="ILogRegisters.GatherAsync"/>
+    public Task GatherAsync(CancellationToken cancellationToken) => _registers.GatherAsync(cancellationToken);
+
     /// <summary>The first undecided slot. All slots below <paramref name="known"/> are known to be decided. Linearizable.</summary>
     public async Task<long> FindEndAsync(long known, CancellationToken cancellationToken)
     {

@@ -88,6 +88,10 @@ internal sealed class FaultyRegisters(ILogRegisters real, FaultyCalls calls) : I
 
     bool ILogRegisters.IsRelayed(SlotKey slot) => real.IsRelayed(slot);
 
+    bool ILogRegisters.HasArrived(SlotKey slot) => real.HasArrived(slot);
+
+    Task ILogRegisters.GatherAsync(CancellationToken cancellationToken) => real.GatherAsync(cancellationToken);
+
     /// <summary>The container disposes this object in place of the real one.</summary>
     public void Dispose() => (real as IDisposable)?.Dispose();
 }

@@ -50,6 +50,12 @@ public interface ILogRegisters : IRegisters
     /// slot need not read. Asks no other node.</summary>
     internal bool IsRelayed(SlotKey slot) => false;
 
+    /// <summary>Whether a process that waits through a relay has the winner of a slot in memory, so that a wait costs no poll.</summary>
+    internal bool HasArrived(SlotKey slot) => false;
+
+    /// <summary>Lets slots gather at the relay, so that the next poll brings several. Default: completes at once.</summary>
+    internal Task GatherAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
     /// <summary>Reads one page of a list from the stores of a quorum: see <see cref="RangeMerge.Merge"/>. Writes nothing.</summary>
     /// <exception cref="NoQuorumException">Too few nodes answer.</exception>
     internal Task<StorePage> ReadRangeAsync(RangeRequest request, CancellationToken cancellationToken) =>

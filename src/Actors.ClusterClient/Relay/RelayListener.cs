@@ -24,6 +24,9 @@ internal sealed class RelayListener(
     ILogger logger
 )
 {
+    /// <summary>How long a follower pauses before a poll that no caller waits for.</summary>
+    public static readonly TimeSpan GatherTime = TimeSpan.FromMilliseconds(50);
+
     /// <summary>A session counts as a success once it has outlasted the node's next check of itself. Otherwise nodes that fail soon after
     /// each beginning would keep the waits from looking by themselves.</summary>
     private static readonly TimeSpan Proven = 2 * RelayRequest.Hold;
@@ -50,6 +53,9 @@ internal sealed class RelayListener(
 
     /// <inheritdoc cref="Infrastructure.ILogRegisters.IsRelayed"/>
     public bool IsRelayed(SlotKey slot) => _isRunning && _waits.IsRelayed(slot);
+
+    /// <inheritdoc cref="Infrastructure.ILogRegisters.GatherAsync"/>
+    public Task GatherAsync(CancellationToken cancellationToken) => Task.Delay(GatherTime, time, cancellationToken);
 
     /// <inheritdoc cref="RelayedWaits.OnDecided"/>
     public void OnDecided(RegisterKey key, Proposal winner) => _waits.OnDecided(key, winner);

@@ -42,6 +42,7 @@ internal sealed record KeyValueMachine(
             Restored = (state, least) => Observed(state, state.Restored(least)),
             Loaded = state => Array.ForEach(observers, observer => observer.OnLoaded(state)),
             Role = role,
+            Demand = new(Time),
             Limit =
                 role == MachineRole.Member && Quota is not null
                     ? new(Quota, static state => (state.Bytes, state.Items.Count), "keys", Remedy)

@@ -68,7 +68,7 @@ public sealed class KeyValueMap : IAsyncDisposable
         var expiry = new ExpiryWatch(time);
         _history = new KeyValueHistory(name);
         _machine = rules.New(MachineRole.Member, _history, expiry);
-        _watches = new KeyValueWatches(rules, _history, _machine.QueryAsync);
+        _watches = new KeyValueWatches(rules, _history, _machine.QueryAsync, _machine.Demand);
         _listing = new ExpiryListing(rules);
         _keeper = new KeyValueKeeper(_machine, expiry, time, _history.End, _listing.RequireAsync);
     }

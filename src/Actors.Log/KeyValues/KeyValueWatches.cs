@@ -30,10 +30,12 @@ internal sealed class KeyValueWatch : IAsyncEnumerable<KeyValueChange>
 /// <param name="rules">Makes the machine that reads older changes from the log.</param>
 /// <param name="history">The latest changes.</param>
 /// <param name="query">The present state. Linearizable.</param>
+/// <param name="demand">Learns of each watcher.</param>
 internal sealed class KeyValueWatches(
     KeyValueMachine rules,
     KeyValueHistory history,
-    Func<CancellationToken, Task<StateAt<KeyValueState>>> query
+    Func<CancellationToken, Task<StateAt<KeyValueState>>> query,
+    SlotDemand? demand = null
 )
 {
     // One at a time: the next watcher probably finds what this one has read.
@@ -102,6 +104,7 @@ internal sealed class KeyValueWatches(
         }
         // A watch lasts long, and must not keep an old state of the map.
         first.Value = [];
+        using var waiter = demand?.Join();
         var watcher = watch.Watcher = history.Watch(prefix);
         // Once for all waits.
         await using var stop = cancellationToken.UnsafeRegister(static watcher => ((PrefixWatcher)watcher!).Stop(), watcher);

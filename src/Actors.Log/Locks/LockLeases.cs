@@ -128,6 +128,7 @@ public sealed class LockLeases
     internal async IAsyncEnumerable<LockHold?> WatchAsync(string lockName, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         Require(lockName, nameof(lockName));
+        using var waiter = _machine.Demand.Join();
         var (shown, last, seenAt) = ((long?)null, (LockHold?)null, 0L);
         while (true)
         {
@@ -174,7 +175,7 @@ public sealed class LockLeases
     {
         while (true)
         {
-            await _watch.WaitAsync(lockName, "", TimeSpan.MaxValue, cancellationToken).ConfigureAwait(false);
+            await WaitForChanceAsync(lockName, "", TimeSpan.MaxValue, cancellationToken).ConfigureAwait(false);
             if (_watch.Over(lockName, 0) is not { } over)
             {
                 // Its holder may have renewed it a moment ago.
@@ -219,7 +220,7 @@ public sealed class LockLeases
             if (waits)
             {
                 await place.WaitAsync(Left(), cancellationToken).ConfigureAwait(false);
-                await _watch.WaitAsync(lockName, owner, Left(), cancellationToken).ConfigureAwait(false);
+                await WaitForChanceAsync(lockName, owner, Left(), cancellationToken).ConfigureAwait(false);
             }
             var answer = await _turns
                 .RunAsync(place.IsFirst ? ask : LookAsync, isHolder: false, Left(), cancellationToken)
@@ -266,6 +267,13 @@ public sealed class LockLeases
     {
         await Abandoned.FinishAsync().ConfigureAwait(false);
         await _machine.DisposeAsync().ConfigureAwait(false);
+    }
+
+    /// <inheritdoc cref="LeaseWatch.WaitAsync"/>
+    private async Task WaitForChanceAsync(string lockName, string owner, TimeSpan max, CancellationToken cancellationToken)
+    {
+        using var waiter = _machine.Demand.Join();
+        await _watch.WaitAsync(lockName, owner, max, cancellationToken).ConfigureAwait(false);
     }
 
     private Task<LockAnswer> RenewAsync(string lockName, long token, TimeSpan lease, TimeSpan timeout, CancellationToken cancellationToken)

@@ -21,6 +21,7 @@ internal sealed class LockMachine : IAsyncDisposable
         {
             OwnRules = [ApplyWithGroups],
             HasLeases = true,
+            Demand = Demand,
             Role = _seen is null ? MachineRole.Member : MachineRole.Onlooker,
             Renews = static command => command.Action is LockAction.Renew or LockAction.RenewGroup ? command.Lease : null,
             Restored = static (state, least) => state.Restored(least),
@@ -29,6 +30,9 @@ internal sealed class LockMachine : IAsyncDisposable
     }
 
     public LeaseWatch Watch { get; }
+
+    /// <summary>Join it while a caller waits for <see cref="Watch"/>.</summary>
+    public SlotDemand Demand { get; } = new(TimeProvider.System);
 
     /// <inheritdoc cref="Infrastructure.ILogRegisters.Ended"/>
     public CancellationToken Ended => _machine.Ended;

@@ -95,6 +95,9 @@ internal sealed record MachineHost(MachineRegisters Registers, StateMachineOptio
 
     public ILogger Logger => Registers.Log.Logger;
 
+    /// <inheritdoc cref="LogDriver.Demand"/>
+    public SlotDemand? Demand { get; init; }
+
     /// <summary>Where the machine tells of its health; null if that is not the business of this process.</summary>
     public RunningMachines? Machines => Options.IsOnlyShown ? null : Registers.Log.Machines;
 }

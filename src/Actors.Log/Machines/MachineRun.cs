@@ -75,7 +75,10 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
         (_host, _machine, _window, _rules) = (host, machine, window, rules);
         _schedule = new SnapshotSchedule(host.Options.SnapshotDistance, host.Options.SnapshotLogBytes, machine.Next, snapshotSize);
         window.Forgets = Forget;
-        Driver = new LogDriver(host.Registers.Log, new LogReplica(machine.Next, window), host.Options.Log, host.Time, Apply);
+        Driver = new LogDriver(host.Registers.Log, new LogReplica(machine.Next, window), host.Options.Log, host.Time, Apply)
+        {
+            Demand = host.Demand,
+        };
         _change = new VersionChange(Driver, () => Version, host, _stopping.Token);
         _snapshots = new SnapshotWatch(host, _stopping.Token);
         _health = new MachineHealth(host, _snapshots, () => rules.Limit?.FindNearlyFull(host.Name, Now.State));

@@ -67,7 +67,7 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
         _queries = new(_registers.Log.Gate, options.Log.CallTime, $"State machine '{name}'");
         _running = new(token =>
             MachineRun<TState, TResult>.StartAsync(
-                new MachineHost(_registers, _options, 1 + (OwnRules ?? LaterRules).Count, IsOwn, _time),
+                new MachineHost(_registers, _options, 1 + (OwnRules ?? LaterRules).Count, IsOwn, _time) { Demand = Demand },
                 new MachineRules<TState, TResult>(initial, Apply, Upgraded, Loaded, Role, Limit),
                 token
             )
@@ -120,6 +120,10 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
 
     /// <summary>The lease that a command renews, if any: see <see cref="LogDriver.RenewAsync"/>. Default: none.</summary>
     internal Func<TCommand, TimeSpan?> Renews { get; init; } = static _ => null;
+
+    /// <summary>For a machine whose owner announces each caller that waits for changes. The machine announces its
+    /// linearizable reads. Default: none, so the machine gets each slot at once.</summary>
+    internal SlotDemand? Demand { get; init; }
 
     /// <summary>The quota that its rules keep. Default: none.</summary>
     internal MachineLimit<TState>? Limit { get; init; }
@@ -215,6 +219,7 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
 
     private async Task<StateAt<TState>> CatchUpAsync(CancellationToken cancellationToken)
     {
+        Demand?.OnRead();
         while (true)
         {
             var run = await RunAsync(cancellationToken).ConfigureAwait(false);

@@ -1,4 +1,6 @@
+using Actors.Infrastructure;
 using Actors.Log;
+using Actors.Protocol.Register;
 using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -8,6 +10,20 @@ namespace Actors.Server.Tests;
 public sealed class RelayClusterTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    [Theory(Timeout = Hang.AfterMs), InlineData(3, true), InlineData(4, false)]
+    public async Task A_guest_lets_slots_gather_only_if_each_node_is_an_acceptor_of_all(int count, bool gathers)
+    {
+        await using var nodes = new NodeSet(count);
+        await nodes.StartAsync((silo, name) => silo.UseWriteOnce(o => nodes.Fill(o, name)));
+        await nodes.StartGuestAsync("guest");
+        var guest = (ILogRegisters)nodes.Services("guest").GetRequiredService<IRegisters>();
+        await using var log = guest.Log<string>("orders");
+        var slot = await log.AppendAsync("ordered", Token);
+
+        Assert.Equal((true, false), (guest.HasArrived(new SlotKey("orders", slot)), guest.HasArrived(new SlotKey("orders", slot + 1))));
+        Assert.Equal(gathers, guest.GatherAsync(new CancellationToken(canceled: true)).IsCanceled);
+    }
 
     [Fact(Timeout = Hang.AfterMs)]
     public async Task A_guest_follows_a_log_through_a_node_and_then_through_another()

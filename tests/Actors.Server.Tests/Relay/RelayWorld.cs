@@ -64,6 +64,8 @@ internal sealed class RelayWorld : IDisposable
         return winner;
     }
 
+    public bool IsDecided(RegisterKey key) => _decided.ContainsKey(key);
+
     public void Dispose()
     {
         foreach (var client in _clients)
@@ -134,7 +136,8 @@ internal sealed class RelayWorld : IDisposable
         private int _requests,
             _copies,
             _reads,
-            _looks;
+            _looks,
+            _pauses;
 
         public Client(RelayWorld world)
         {
@@ -165,6 +168,9 @@ internal sealed class RelayWorld : IDisposable
         /// <summary>How many waits look by themselves at present.</summary>
         public int Looks => Volatile.Read(ref _looks);
 
+        /// <summary>How often a follower has paused before a poll.</summary>
+        public int Pauses => Volatile.Read(ref _pauses);
+
         /// <summary>Waits until a node holds a request of a session with the register, while the clock stands.</summary>
         public async Task<Node> ListensAsync(RegisterKey key)
         {
@@ -173,6 +179,15 @@ internal sealed class RelayWorld : IDisposable
         }
 
         public bool IsRelayed(SlotKey slot) => Listener.IsRelayed(slot);
+
+        public bool HasArrived(SlotKey slot) => _known.Knows(slot.Key);
+
+        public Task GatherAsync(CancellationToken cancellationToken)
+        {
+            var pause = Listener.GatherAsync(cancellationToken);
+            Interlocked.Increment(ref _pauses);
+            return pause;
+        }
 
         public Task<Proposal> WaitAsync(RegisterKey key, CancellationToken cancellationToken = default) =>
             _known.Find(key) is { } known ? Task.FromResult(known) : Listener.WaitAsync(key, cancellationToken);
