@@ -57,24 +57,28 @@ public sealed class StorageComparisonTests
         Assert.Matches($"nearest +≤ {most} +reached", Text(new Measurement(1, "write-once", $"uneven, place {place}", 1, P50Ms: 21)));
 
     [Theory]
-    [InlineData(1000, "reached", "reached")]
-    [InlineData(700, "reached", "not reached: 0.7 of 1")]
-    [InlineData(500, "not reached: 0.5 of 0.6", "not reached: 0.5 of 1")]
-    public void Many_writers_are_compared_with_one_for_a_required_figure_and_for_an_aim(double all, string required, string aim)
+    [InlineData(0.05, "reached", "reached")]
+    [InlineData(0.2, "reached", "not reached: 0.2 instead of 0.1")]
+    [InlineData(0.5, "not reached: 0.5 instead of 0.25", "not reached: 0.5 instead of 0.1")]
+    public void Polls_are_compared_with_the_last_release_for_a_required_figure_and_for_an_aim(double polls, string required, string aim)
     {
+        const string Load = "a map change, 3 other guests";
         var text = Text(
             SilosComparison.Of(SilosPlan.Whole),
-            [new(1, "30 guests", "map changes, one writes", 0, 1000), new(1, "30 guests", "map changes, all write", 0, all)]
+            [new(1, SilosPlan.Earlier, Load, 0) { Polls = 1 }, new(1, "write-once", Load, 0) { Polls = polls }]
         );
-        Assert.Matches($"  map changes/s, all write +≥ 0.6 × map changes, one writes +{required}", text);
-        Assert.Matches($"aim: map changes/s, all write +≥ 1 × map changes, one writes +{aim}", text);
+        Assert.Matches($"  polls of an idle guest for {Load} +≤ 0.25 × {SilosPlan.Earlier} +{required}", text);
+        Assert.Matches($"aim: polls of an idle guest for {Load} +≤ 0.1 × {SilosPlan.Earlier} +{aim}", text);
     }
 
     [Fact]
     public void A_single_number_of_guests_is_not_compared_with_itself() =>
         Assert.DoesNotContain(
             "reached",
-            Text(SilosComparison.Of(SilosPlan.Whole with { Guests = [30] }), [new(1, "30 guests", "reminders", 0, 1000)])
+            Text(
+                SilosComparison.Of(SilosPlan.Whole with { Guests = [30] }),
+                [new(1, "30 guests", SilosComparison.Occurrence, 0) { Syncs = 12 }]
+            )
         );
 
     [Fact]

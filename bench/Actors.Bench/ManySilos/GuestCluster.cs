@@ -33,7 +33,7 @@ internal sealed class GuestCluster : IAsyncDisposable
 
     public IReadOnlyList<int> ProcessIds => _running!.ProcessIds;
 
-    private int Servers => OnPostgres || _part == SilosPart.Nodes ? 0 : SiloSettings.Count;
+    private int Servers => OnPostgres || _part.IsOnNodes() ? 0 : SiloSettings.Count;
 
     /// <summary>Starts the servers, and a process without silos.</summary>
     /// <param name="directory">Where the data goes; empty.</param>
@@ -109,7 +109,10 @@ internal sealed class GuestCluster : IAsyncDisposable
 
     private ServerSpec Process(int first)
     {
-        var settings = new GuestSettings(_part, OnPostgres, first, Path.Combine(_directory, $"silos-{first}"), SocketOf(first));
+        var settings = new GuestSettings(_part, OnPostgres, first, Path.Combine(_directory, $"silos-{first}"), SocketOf(first))
+        {
+            HasMemoryStreams = Name == SilosPlan.Memory,
+        };
         string[] arguments = [_build.Bench, GuestProcess.Command, JsonSerializer.Serialize(settings)];
         return new($"the silos of {Name}", settings.Directory, "dotnet", arguments, []);
     }

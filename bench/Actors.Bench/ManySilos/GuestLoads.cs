@@ -16,7 +16,7 @@ internal enum Operation
     Reminder,
 }
 
-/// <param name="ByAll">Whether the callers are spread over all silos, or are all in the first one.</param>
+/// <param name="ByAll">Whether each silo has callers, or only the first one.</param>
 /// <param name="IsPaced">Whether the calls come at <see cref="GuestLoads.PerSecond"/>, or from a closed loop.</param>
 internal sealed record GuestLoad(Operation Operation, bool ByAll, bool IsPaced)
 {
@@ -50,25 +50,31 @@ internal sealed record GuestLoad(Operation Operation, bool ByAll, bool IsPaced)
 /// <summary>The callers of one load in the silos of this process.</summary>
 internal sealed class GuestLoads(IServiceProvider[] silos, GuestLoad load)
 {
-    public const int Callers = 60,
-        PerSecond = 200;
+    public const int PerSecond = 200;
 
-    private const int KeysOfMap = 1_000,
+    private const int CallersOfLoneWriter = 60,
+        KeysOfMap = 1_000,
         EventBytes = 200;
 
     private static long s_last;
 
     private readonly ConcurrentQueue<Task> _deliveries = [];
 
+    /// <summary>A silo has the same callers at each size of the cluster. With fewer, its calls would share fewer slots.</summary>
+    private int Callers => load.ByAll ? GuestReminders.CallersOfSilo * silos.Length : CallersOfLoneWriter;
+
+    /// <summary>All silos follow the map and the locks, whichever silos write.</summary>
+    public Task OpenAsync(CancellationToken token) => Task.WhenAll(silos.Select(silo => OpenAsync(silo, token)));
+
+    /// <param name="perSecond">The rate of a paced load.</param>
     /// <param name="hasServers">Whether to count the <see cref="Costs"/>, of all calls of the load.</param>
-    public async Task<Measurement> RunAsync(LoadTimes times, bool hasServers, CancellationToken token)
+    public async Task<Measurement> RunAsync(LoadTimes times, int perSecond, bool hasServers, CancellationToken token)
     {
-        // All silos follow the map and the locks, whichever silos write.
-        await Task.WhenAll(silos.Select(silo => OpenAsync(silo, token)));
+        await OpenAsync(token);
         var (before, first) = (hasServers ? await Costs.BeginAsync(token) : null, s_last);
         var result = await (
             load.IsPaced
-                ? PoissonLoop.RunAsync(PerSecond, () => CallAsync(Random.Shared.Next(Callers), token), times, [], token)
+                ? PoissonLoop.RunAsync(perSecond, () => CallAsync(Random.Shared.Next(Callers), token), times, [], token)
                 : ClosedLoop.RunAsync(Callers, (caller, _) => CallAsync(caller, token), times, [], null, token)
         );
         await Task.WhenAll(_deliveries).WaitAsync(TimeSpan.FromMinutes(3), token);
@@ -78,6 +84,7 @@ internal sealed class GuestLoads(IServiceProvider[] silos, GuestLoad load)
             await RemindedUser.DeactivateAllAsync();
         return new(0, "", "", 0, result.OpsPerSecond, result.P50Ms, result.P99Ms)
         {
+            Calls = calls,
             Syncs = used?.Syncs / calls,
             Bytes = used?.Bytes / calls,
         };

@@ -7,6 +7,9 @@ namespace Actors.Bench.ManySilos;
 [JsonDerivedType(typeof(Grow), nameof(Grow))]
 [JsonDerivedType(typeof(Agree), nameof(Agree))]
 [JsonDerivedType(typeof(Call), nameof(Call))]
+[JsonDerivedType(typeof(Follow), nameof(Follow))]
+[JsonDerivedType(typeof(CountPolls), nameof(CountPolls))]
+[JsonDerivedType(typeof(Deliver), nameof(Deliver))]
 [JsonDerivedType(typeof(Occur), nameof(Occur))]
 [JsonDerivedType(typeof(Remind), nameof(Remind))]
 [JsonDerivedType(typeof(Drain), nameof(Drain))]
@@ -32,7 +35,20 @@ internal abstract record GuestOrder
     public sealed record Agree(int Silos) : GuestOrder;
 
     /// <summary>Measures a load.</summary>
-    public sealed record Call(GuestLoad Load, LoadTimes Times) : GuestOrder;
+    public sealed record Call(GuestLoad Load, LoadTimes Times) : GuestOrder
+    {
+        /// <summary>The rate of a paced load.</summary>
+        public int PerSecond { get; init; } = GuestLoads.PerSecond;
+    }
+
+    /// <summary>Has each silo follow the map and the locks.</summary>
+    public sealed record Follow : GuestOrder;
+
+    /// <summary>Reads the <see cref="PollCounter"/>.</summary>
+    public sealed record CountPolls : GuestOrder;
+
+    /// <summary>Measures events from the first silo to their subscribers.</summary>
+    public sealed record Deliver(EventLoad Load, LoadTimes Times) : GuestOrder;
 
     /// <summary>Counts the syncs and bytes of an occurrence of the schedule.</summary>
     public sealed record Occur : GuestOrder;

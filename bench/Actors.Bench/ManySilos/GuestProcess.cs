@@ -19,7 +19,11 @@ namespace Actors.Bench.ManySilos;
 /// <param name="First">The number of its first silo, from 0.</param>
 /// <param name="Directory">The data of nodes.</param>
 /// <param name="Socket">Where it takes orders.</param>
-internal sealed record GuestSettings(SilosPart Part, bool OnPostgres, int First, string Directory, string Socket);
+internal sealed record GuestSettings(SilosPart Part, bool OnPostgres, int First, string Directory, string Socket)
+{
+    /// <summary>Whether Orleans' memory streams take the place of ours.</summary>
+    public bool HasMemoryStreams { get; init; }
+}
 
 /// <summary>Silos of an application in one process, each with its own host and connections. It also runs with the assemblies of an earlier
 /// release, so it uses only the public API.</summary>
@@ -83,7 +87,10 @@ internal sealed class GuestProcess(GuestSettings settings) : IObserver<ReminderE
         {
             GuestOrder.Grow grow => NoneAsync(GrowAsync(grow, token)),
             GuestOrder.Agree agree => NoneAsync(AgreeAsync(agree.Silos, token)),
-            GuestOrder.Call call => new GuestLoads(Silos, call.Load).RunAsync(call.Times, hasServers: HasSchedule, token),
+            GuestOrder.Call call => new GuestLoads(Silos, call.Load).RunAsync(call.Times, call.PerSecond, hasServers: HasSchedule, token),
+            GuestOrder.Follow => NoneAsync(Task.WhenAll(GuestLoad.All.Select(load => new GuestLoads(Silos, load).OpenAsync(token)))),
+            GuestOrder.CountPolls => Task.FromResult(Measurement.None with { Polls = PollCounter.Polls }),
+            GuestOrder.Deliver deliver => new GuestStreams(Silos[0]).DeliverAsync(deliver.Load, deliver.Times, token),
             GuestOrder.Occur => EachSecond.MeasureAsync(Silos[0], token),
             GuestOrder.Remind remind => NoneAsync(RemindedUser.FillAsync(Silos, remind.Users, token)),
             GuestOrder.Drain drain => new GuestStreams(Silos[0]).DrainAsync(drain.MB, fetched!, token),
@@ -136,7 +143,7 @@ internal sealed class GuestProcess(GuestSettings settings) : IObserver<ReminderE
             logging.AddSimpleConsole(lines => lines.TimestampFormat = "HH:mm:ss.fff ").SetMinimumLevel(LogLevel.Warning)
         );
         string[] nodes = [.. Enumerable.Range(0, SiloSettings.Count).Select(SiloSettings.LoopbackOf)];
-        if (settings.Part == SilosPart.Nodes)
+        if (settings.Part.IsOnNodes())
             silo.UseNode(number, nodes, Path.Combine(settings.Directory, ActorsHosts.NameOf(number)));
         else
             silo.ConfigureEndpoints(IPAddress.Loopback, FirstPort + number, gatewayPort: 0);
@@ -146,14 +153,18 @@ internal sealed class GuestProcess(GuestSettings settings) : IObserver<ReminderE
             return;
         }
         ActorsHosts.CompleteSocketsInline();
-        if (settings.Part != SilosPart.Nodes)
+        if (!settings.Part.IsOnNodes())
             silo.UseNode(SiloSettings.Count + number, nodes, "").UseWriteOnce(options => options.Votes = false);
         silo.UseWriteOnceReminders();
         if (isYesterday)
             silo.Services.AddKeyedSingleton<TimeProvider, ClockOfYesterday>(ReminderTimeProviderNames.Reminders);
         silo.Services.AddSingleton(services => new KeyValueMap(services.GetRequiredService<IRegisters>()));
         silo.Services.AddSingleton(services => new LockService(services.GetRequiredService<IRegisters>()));
-        if (settings.Part is SilosPart.Guests or SilosPart.Nodes or SilosPart.Streams)
+        if (settings.Part == SilosPart.Idle)
+            silo.AddOutgoingGrainCallFilter<PollCounter>();
+        if (settings.HasMemoryStreams)
+            silo.AddMemoryStreams(GuestStreams.Provider);
+        else if (settings.Part is SilosPart.Guests or SilosPart.Nodes or SilosPart.Streams or SilosPart.Events or SilosPart.GuestEvents)
             GuestStreams.Add(silo, hasBacklog: settings.Part == SilosPart.Streams);
         if (HasSchedule)
             EachSecond.Add(silo.Services);

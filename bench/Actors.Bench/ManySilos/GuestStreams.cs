@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+using Actors.Bench.Load;
 using Actors.Bench.Results;
 using Actors.Bench.Streams;
 using Microsoft.Extensions.DependencyInjection;
@@ -12,10 +14,14 @@ internal sealed class GuestStreams(IServiceProvider silo)
     public const int Subscribers = 1_000,
         FirstEvents = 90;
 
-    private const string Provider = "events";
+    public const string Provider = "events";
+
     private const int BacklogEventBytes = 10_000,
         SmallEventBytes = 100,
-        Senders = 64;
+        Senders = 64,
+        StreamsOfLoneProducer = 64;
+
+    private static long s_last;
 
     public static void Add(ISiloBuilder silo, bool hasBacklog)
     {
@@ -41,6 +47,29 @@ internal sealed class GuestStreams(IServiceProvider silo)
             .GetStream<SentEvent>(StreamId.Create(Receiver.Space, $"{stream}"))
             .OnNextAsync(new SentEvent(stream, number, bytes));
         return received;
+    }
+
+    /// <summary>A lone producer goes through many streams, because chance decides which silo delivers a stream.</summary>
+    public async Task<Measurement> DeliverAsync(EventLoad load, LoadTimes times, CancellationToken token)
+    {
+        var (first, deliveries) = (s_last, new ConcurrentQueue<Task>());
+        var result = await (
+            load.Pace == Pace.Random
+                ? PoissonLoop.RunAsync(GuestLoads.PerSecond, () => CallAsync(0), times, [], token)
+                : ClosedLoop.RunAsync(load.Producers, (producer, _) => CallAsync(producer), times, [], null, token)
+        );
+        await Task.WhenAll(deliveries).WaitAsync(TimeSpan.FromMinutes(3), token);
+        return new(0, "", "", 0, result.OpsPerSecond, result.P50Ms, result.P99Ms) { Calls = s_last - first };
+
+        async Task CallAsync(int producer)
+        {
+            var number = Interlocked.Increment(ref s_last);
+            var received = await SendAsync(load.Producers == 1 ? (int)(number % StreamsOfLoneProducer) : producer, number, load.Bytes);
+            if (load.Pace == Pace.Stored)
+                deliveries.Enqueue(received);
+            else
+                await received;
+        }
     }
 
     /// <summary>The subscribers hang until all events are stored. Then each takes another time for an event, up to 2 s.</summary>

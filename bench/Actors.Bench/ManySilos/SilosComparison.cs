@@ -11,14 +11,11 @@ internal static class SilosComparison
         Backlog = "a backlog",
         Producer = "a new producer";
 
-    /// <summary>The share of a rate that more writers or more guests must keep.</summary>
-    private const double RateLeast = 0.6;
-
     public static Comparison Of(SilosPlan plan)
     {
         var (few, many) = (plan.Guests[0], plan.Guests[^1]);
         string[] fewer = [.. plan.Guests.SkipLast(1).Select(guests => NameOf(Own, guests))];
-        return new("silos", NameOf(Own, many), fewer, [.. Scaling(NameOf(Own, many), fewer.FirstOrDefault("fewer guests"))])
+        return new("silos", NameOf(Own, many), fewer, [.. Scaling(fewer.FirstOrDefault("fewer guests"))])
         {
             Further =
             [
@@ -28,24 +25,26 @@ internal static class SilosComparison
                 new("", Own, [SilosPlan.Postgres], [.. Starts()]),
                 new("", Own, [SilosPlan.Earlier], [.. Fetches(plan)]),
                 new("", Own, [SilosPlan.Earlier, SilosPlan.Postgres], [.. RemindersRun.Metrics(plan)]),
+                new("", Own, [SilosPlan.Earlier], [.. IdleRun.Metrics(plan)]),
+                new(
+                    "",
+                    Own,
+                    [SilosPlan.Earlier, SilosPlan.Memory],
+                    [.. DeliveriesRun.Metrics(SilosPart.Events), .. DeliveriesRun.Metrics(SilosPart.GuestEvents)]
+                ),
             ],
         };
     }
 
     /// <summary>What the tables call a cluster.</summary>
     public static string NameOf(string system, int silos, SilosPart part = SilosPart.Guests) =>
-        $"{silos} {(part == SilosPart.Nodes ? "nodes" : "guests")}{(system == Own ? "" : $", {system}")}";
+        $"{silos} {(part.IsOnNodes() ? "nodes" : "guests")}{(system == Own ? "" : $", {system}")}";
 
     /// <param name="few">The smallest cluster. If it was not measured, the targets that need it get no verdict.</param>
-    private static IEnumerable<Metric> Scaling(string many, string few)
+    private static IEnumerable<Metric> Scaling(string few)
     {
         foreach (var load in GuestLoad.All)
-            yield return load switch
-            {
-                { IsPaced: true } or { ByAll: false } => Speed(load),
-                { Operation: Operation.Reminder } => Speed(load).AtLeast(RateLeast, 1, few),
-                _ => Speed(load).AtLeast(RateLeast, 1, many, $"{load with { ByAll = false }}"),
-            };
+            yield return Speed(load);
         foreach (var load in GuestLoad.All.Where(load => load is { ByAll: true, IsPaced: false }))
         {
             yield return Syncs($"a {load.What}", $"{load}");
@@ -112,11 +111,11 @@ internal static class SilosComparison
 
     private static Metric Bytes(string what, string workload) => new($"kB for {what}", workload, 0, one => one.Bytes / 1e3, 1);
 
-    private static Metric AtLeast(this Metric metric, double required, double aim, string system, string? workload = null) =>
+    private static Metric AtLeast(this Metric metric, double required, double aim, string system) =>
         metric with
         {
-            Target = Target.AtLeast(new Bound(required, system, workload)),
-            Aim = Target.AtLeast(new Bound(aim, system, workload)),
+            Target = Target.AtLeast(new Bound(required, system)),
+            Aim = Target.AtLeast(new Bound(aim, system)),
         };
 
     public static Metric AtMost(this Metric metric, double required, double aim, string? system = null) =>

@@ -29,6 +29,21 @@ internal enum SilosPart
 
     /// <summary><c>GetReminders</c> beside a slow disk, and after many removals.</summary>
     Lists,
+
+    /// <summary>The polls and the CPU time of an idle guest, while another guest takes locks or changes a map.</summary>
+    Idle,
+
+    /// <summary>The time from a producer to its subscriber on three nodes.</summary>
+    Events,
+
+    /// <summary>The same on three guests.</summary>
+    GuestEvents,
+}
+
+internal static class SilosParts
+{
+    /// <summary>Whether the silos of a part are nodes. Otherwise they are guests.</summary>
+    public static bool IsOnNodes(this SilosPart part) => part is SilosPart.Nodes or SilosPart.Events;
 }
 
 /// <summary>What <c>--silos</c> measures.</summary>
@@ -37,14 +52,17 @@ internal enum SilosPart
 internal sealed record SilosPlan(SilosPart[] Parts, int[] Guests, string[] Beside, int Reminders, int BacklogMB)
 {
     public const string Earlier = KeptRelease.Last,
-        Postgres = "postgres";
+        Postgres = "postgres",
+        Memory = "memory";
 
-    public static SilosPlan Whole { get; } = new(Enum.GetValues<SilosPart>(), [3, 10, 30], [Earlier, Postgres], 1_000_000, 200);
+    public static SilosPlan Whole { get; } = new(Enum.GetValues<SilosPart>(), [3, 10, 30], [Earlier, Postgres, Memory], 1_000_000, 200);
 }
 
 /// <summary>The options of <c>--silos</c>.</summary>
 internal sealed class SilosOptions
 {
+    private const int GuestsMax = 60;
+
     private static readonly SilosPlan Whole = SilosPlan.Whole;
 
     private readonly Option<string[]> _silos = OptionKinds.Names(
@@ -57,7 +75,7 @@ internal sealed class SilosOptions
 
     private readonly Option<int[]> _guests = new("--guests")
     {
-        Description = $"The numbers of guests of --silos, each 1 to {GuestLoads.Callers}. [default: {string.Join(' ', Whole.Guests)}]",
+        Description = $"The numbers of guests of --silos, each 1 to {GuestsMax}. [default: {string.Join(' ', Whole.Guests)}]",
         HelpName = "N",
         AllowMultipleArgumentsPerToken = true,
     };
@@ -87,10 +105,9 @@ internal sealed class SilosOptions
         _guests.Validators.Add(guests =>
         {
             if (
-                guests.Tokens.FirstOrDefault(token => !int.TryParse(token.Value, out var count) || count is < 1 or > GuestLoads.Callers) is
-                { } wrong
+                guests.Tokens.FirstOrDefault(token => !int.TryParse(token.Value, out var count) || count is < 1 or > GuestsMax) is { } wrong
             )
-                guests.AddError($"'{wrong.Value}' is no number from 1 to {GuestLoads.Callers}.");
+                guests.AddError($"'{wrong.Value}' is no number from 1 to {GuestsMax}.");
         });
 
     public IEnumerable<Option> All => [_silos, _guests, _beside, _reminders, _backlog];

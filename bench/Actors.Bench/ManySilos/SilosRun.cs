@@ -28,6 +28,12 @@ internal sealed class SilosRun(SilosPlan plan, BenchSettings settings, Progress 
                     SilosPart.Ticks => WithEarlierAsync(part, reminders.MeasureTicksAsync, cancellationToken),
                     SilosPart.Overdue => EachAsync(part, [Own, SilosPlan.Earlier], reminders.MeasureBacklogAsync, cancellationToken),
                     SilosPart.Registrations => MeasureRegistrationsAsync(reminders, cancellationToken),
+                    SilosPart.Idle => WithEarlierAsync(
+                        part,
+                        clusters => new IdleRun(plan, settings, Add).MeasureAsync(clusters, cancellationToken),
+                        cancellationToken
+                    ),
+                    SilosPart.Events or SilosPart.GuestEvents => MeasureDeliveriesAsync(part, cancellationToken),
                     SilosPart.Lists => EachAsync(
                         part,
                         [Own, SilosPlan.Earlier],
@@ -63,6 +69,13 @@ internal sealed class SilosRun(SilosPlan plan, BenchSettings settings, Progress 
         var part = SilosPart.Registrations;
         await WithEarlierAsync(part, reminders.MeasureRegistrationsAsync, token);
         await EachAsync(part, [SilosPlan.Postgres], (postgres, _) => reminders.MeasureRegistrationsAsync([postgres]), token);
+    }
+
+    private async Task MeasureDeliveriesAsync(SilosPart part, CancellationToken token)
+    {
+        var run = new DeliveriesRun(part, settings, Add);
+        await WithEarlierAsync(part, run.MeasureAsync, token);
+        await EachAsync(part, [SilosPlan.Memory], (memory, _) => run.MeasureAsync([memory]), token);
     }
 
     /// <summary>The clusters take turns at each load, and every other round goes backwards.</summary>

@@ -49,6 +49,10 @@ internal sealed record Measurement(
     [JsonPropertyName("bytes")]
     public double? Bytes { get; init; }
 
+    /// <summary>The long polls of an idle guest for one operation.</summary>
+    [JsonPropertyName("polls")]
+    public double? Polls { get; init; }
+
     [JsonPropertyName("heap_bytes")]
     public double? HeapBytes { get; init; }
 
