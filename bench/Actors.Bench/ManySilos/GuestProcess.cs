@@ -11,6 +11,7 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Orleans.Reminders;
 using Orleans.Reminders.Diagnostics;
+using Orleans.Streams;
 
 namespace Actors.Bench.ManySilos;
 
@@ -163,7 +164,7 @@ internal sealed class GuestProcess(GuestSettings settings) : IObserver<ReminderE
         if (settings.Part == SilosPart.Idle)
             silo.AddOutgoingGrainCallFilter<PollCounter>();
         if (settings.HasMemoryStreams)
-            silo.AddMemoryStreams(GuestStreams.Provider);
+            silo.AddMemoryStreams(GuestStreams.Provider, streams => streams.ConfigureStreamPubSub(StreamPubSubType.ImplicitOnly));
         else if (settings.Part is SilosPart.Guests or SilosPart.Nodes or SilosPart.Streams or SilosPart.Events or SilosPart.GuestEvents)
             GuestStreams.Add(silo, hasBacklog: settings.Part == SilosPart.Streams);
         if (HasSchedule)
