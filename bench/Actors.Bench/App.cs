@@ -3,6 +3,7 @@ using System.Text.Json;
 using Actors.Bench.Backups;
 using Actors.Bench.Feeds;
 using Actors.Bench.Growth;
+using Actors.Bench.Imports;
 using Actors.Bench.Inheritance;
 using Actors.Bench.ManySilos;
 using Actors.Bench.Overload;
@@ -115,6 +116,8 @@ internal sealed class App(TextWriter output, TextWriter error)
                 json,
                 cancellationToken
             );
+        if (_options.Instead.Import(parsed) is { } imported)
+            return await ReportAsync(new ImportRun(imported, settings, progress).RunAsync, Write, json, cancellationToken);
         if (_options.Instead.Soak(parsed) is { } churned)
             return await ReportAsync(new SoakRun(churned, settings, progress).RunAsync, Write, json, cancellationToken);
         if (_options.Instead.Scale(parsed) is { } grains)

@@ -48,6 +48,13 @@ internal sealed class InsteadOptions
 
     private readonly Option<string[]> _part = OptionKinds.Names("--part", "P", "What --chains measures.", OptionKinds.NamesOf<ChainPart>());
 
+    private readonly Option<int?> _import = OptionKinds.Count(
+        "--import",
+        "Instead: import and revert so many states, and a tenth of them, beside the last release and state writes.",
+        "no",
+        GrowMax
+    );
+
     private readonly Option<int?> _soak = OptionKinds.Count(
         "--soak",
         "Instead: create, write and clear so many states while nodes are killed, and check that our nodes stay level.",
@@ -182,6 +189,7 @@ internal sealed class InsteadOptions
             _inherit,
             _chains,
             _part,
+            _import,
             _soak,
             _scale,
             _feed,
@@ -215,6 +223,9 @@ internal sealed class InsteadOptions
     /// <summary>How many states to back up continuously, and what to measure of that; null to compare systems.</summary>
     public (int States, ChainPart[] Parts)? Chains(ParseResult parsed) =>
         parsed.GetValue(_chains) is { } states ? (states, OptionKinds.Chosen<ChainPart>(parsed.GetValue(_part))) : null;
+
+    /// <summary>How many states to import and revert; null to compare systems.</summary>
+    public int? Import(ParseResult parsed) => parsed.GetValue(_import);
 
     /// <summary>How many states come and go; null to compare systems.</summary>
     public int? Soak(ParseResult parsed) => parsed.GetValue(_soak);

@@ -14,7 +14,20 @@ internal static class EarlierBench
     /// <param name="progress">Where to say what is being done.</param>
     /// <param name="cancellationToken">Gives up.</param>
     /// <returns>The path of the program.</returns>
-    public static async Task<string> BuildAsync(string revision, string directory, Progress progress, CancellationToken cancellationToken)
+    public static Task<string> BuildAsync(string revision, string directory, Progress progress, CancellationToken cancellationToken) =>
+        BuildAsync(Project, revision, directory, progress, cancellationToken);
+
+    /// <summary>Builds only the command <c>actors</c>, which a <see cref="KeptRelease"/> lacks.</summary>
+    public static Task<string> BuildToolAsync(string revision, string directory, Progress progress, CancellationToken cancellationToken) =>
+        BuildAsync("src/Actors.Tool", revision, directory, progress, cancellationToken);
+
+    private static async Task<string> BuildAsync(
+        string project,
+        string revision,
+        string directory,
+        Progress progress,
+        CancellationToken cancellationToken
+    )
     {
         var repository = BenchOptions.Repository;
         // A clone may have no tags.
@@ -30,12 +43,12 @@ internal static class EarlierBench
         progress.Say($"{revision}: building");
         await Tool.RunAsync(
             "dotnet",
-            ["build", Path.Combine(source, Project), "-c", "Release", "-v", "quiet", "--nologo", "-p:RunAnalyzers=false"],
+            ["build", Path.Combine(source, project), "-c", "Release", "-v", "quiet", "--nologo", "-p:RunAnalyzers=false"],
             "The .NET SDK",
             "see global.json",
             cancellationToken
         );
-        return Path.Combine(source, Project, "bin/Release/net10.0/Actors.Bench.dll");
+        return Path.Combine(source, project, $"bin/Release/net10.0/{Path.GetFileName(project)}.dll");
     }
 
     private static Task<string> GitAsync(string[] arguments, CancellationToken cancellationToken) =>

@@ -55,12 +55,7 @@ internal sealed class InheritanceRun(int states, BenchSettings settings, Progres
     {
         var directory = settings.EmptyPlace("silos");
         await silos.FillAsync(directory, new LargeStates(states), cancellationToken);
-        var lines =
-            from index in Enumerable.Range(states, (states + 3) / 4)
-            let grain = $"{StoringGrains.WriteOnce}/{LargeStates.FirstKey + index:X}"
-            let text = LargeStates.NewValue(Random.Shared)
-            select $$"""{"grain":"{{grain}}","value":{"Value":"{{text}}"},"state":"value","storage":"{{StoringGrains.WriteOnce}}"}""";
-        await File.WriteAllLinesAsync(Export, lines, cancellationToken);
+        await File.WriteAllLinesAsync(Export, Enumerable.Range(states, (states + 3) / 4).Select(LargeStates.NewLine), cancellationToken);
         await using var running = await silos.StartAsync(directory, cancellationToken);
         await running.AwaitIdleAsync();
         return (await SiloCluster.ToolAsync(["backup", Backup, "--rate", "none"], cancellationToken)).Seconds;
@@ -96,7 +91,7 @@ internal sealed class InheritanceRun(int states, BenchSettings settings, Progres
         Number(File.ReadLines($"/proc/{process}/io").Select(line => line.Split(':')).First(line => line[0] == "write_bytes")[1]) / 1e6;
 
     /// <summary>The fields <c>cutime</c> and <c>cstime</c>, which count hundredths of a second.</summary>
-    private static double CpuSecondsOfEndedChildren() => File.ReadAllText("/proc/self/stat").Split(' ')[15..17].Sum(Number) / 100;
+    public static double CpuSecondsOfEndedChildren() => File.ReadAllText("/proc/self/stat").Split(' ')[15..17].Sum(Number) / 100;
 
     private static double Number(string text) => double.Parse(text, CultureInfo.InvariantCulture);
 

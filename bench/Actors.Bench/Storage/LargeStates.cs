@@ -16,6 +16,13 @@ internal class LargeStates(int states, int writes = 300) : StateFiller(2 * state
 
     public static string NewValue(Random random, int length = TextLength) => Text(random, length);
 
+    /// <summary>A line for <c>actors state import</c>.</summary>
+    public static string NewLine(int index)
+    {
+        var (grain, text) = ($"{StoringGrains.WriteOnce}/{FirstKey + index:X}", NewValue(Random.Shared));
+        return $$"""{"grain":"{{grain}}","value":{"Value":"{{text}}"},"state":"value","storage":"{{StoringGrains.WriteOnce}}"}""";
+    }
+
     public static string LogOf(int index) => $"grains/{StoringGrains.WriteOnce}/value/{StoringGrains.WriteOnce}%2F{FirstKey + index:X}";
 
     /// <summary>All floors sort before all slots.</summary>
