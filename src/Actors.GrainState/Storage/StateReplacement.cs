@@ -7,12 +7,16 @@ namespace Actors.GrainState.Storage;
 /// every activation that has read an earlier one is refused.</summary>
 internal static class StateReplacement
 {
+    /// <param name="read">The latest version, if the caller has just read it for this change. For a change that creates the state, it may
+    /// be a guess that the log is empty: slot 0 can be won only in an empty log.</param>
     /// <exception cref="RegisterException">The outcome is unknown.</exception>
-    public static async Task<StateChangeResult> MakeAsync(StateLog log, StateChange change)
+    public static async Task<StateChangeResult> MakeAsync(StateLog log, StateChange change, StateVersion? read = null)
     {
-        if (change is { IsRevert: true, IsDryRun: false, ETag: not null } && await TryAsync(log, change).ConfigureAwait(false) is { } made)
+        var isGuess = change is { IsDryRun: false, Effect: StateChangeOutcome.Created } && read is { End: 0 };
+        var skipsSearch = isGuess || change is { IsRevert: true, IsDryRun: false, ETag: not null };
+        if (skipsSearch && await TryAsync(log, change, isGuess ? read : null).ConfigureAwait(false) is { } made)
             return made;
-        var (latest, isSame) = await CompareFinallyAsync(log, change).ConfigureAwait(false);
+        var (latest, isSame) = await CompareFinallyAsync(log, change, skipsSearch ? null : read).ConfigureAwait(false);
         var etag = latest.ETag;
         if (etag != change.ETag && !change.IsDryRun && (!isSame || change.IsStrict))
             return Conflict(change, etag);
@@ -44,7 +48,8 @@ internal static class StateReplacement
         catch (Exception failure) when (failure is InconsistentStateException or UnknownOutcomeException { IsSuperseded: true })
         {
             // An attempt that has timed out may still run, and win the race against its own repetition.
-            (latest, isSame) = await CompareAsync(log, change, Math.Max(0, latest.Slot)).ConfigureAwait(false);
+            latest = await log.FindAsync(Math.Max(0, latest.Slot)).ConfigureAwait(false);
+            (latest, isSame) = await CompareAsync(log, change, latest).ConfigureAwait(false);
             if (isSame && !change.IsStrict)
                 return new(StateChangeOutcome.Unchanged, latest.ETag);
             if (failure is UnknownOutcomeException)
@@ -54,11 +59,12 @@ internal static class StateReplacement
     }
 
     /// <summary>Seals a state that the change leaves as it is. Otherwise a failed write could undo the confirmed change.</summary>
-    private static async Task<(StateVersion Latest, bool IsSame)> CompareFinallyAsync(StateLog log, StateChange change)
+    private static async Task<(StateVersion Latest, bool IsSame)> CompareFinallyAsync(StateLog log, StateChange change, StateVersion? read)
     {
-        while (true)
+        for (; ; read = null)
         {
-            var (latest, isSame) = await CompareAsync(log, change, fromSlot: 0).ConfigureAwait(false);
+            read ??= await log.FindAsync(0).ConfigureAwait(false);
+            var (latest, isSame) = await CompareAsync(log, change, read).ConfigureAwait(false);
             // A seal would hide the tombstone that the undo of a revert needs.
             if (!isSame || change.IsDryRun || change is { IsRevert: true, Bytes: null } || (change.IsStrict && latest.ETag != change.ETag))
                 return (latest, isSame);
@@ -70,10 +76,9 @@ internal static class StateReplacement
         }
     }
 
-    /// <summary>Finds the latest version, and whether that version is what the change would write.</summary>
-    private static async Task<(StateVersion Latest, bool IsSame)> CompareAsync(StateLog log, StateChange change, long fromSlot)
+    /// <summary>Whether a version is what the change would write. The load of a large state may find a later version.</summary>
+    private static async Task<(StateVersion Latest, bool IsSame)> CompareAsync(StateLog log, StateChange change, StateVersion latest)
     {
-        var latest = await log.FindAsync(fromSlot).ConfigureAwait(false);
         try
         {
             (latest, var state) = await log.LoadAsync(latest).ConfigureAwait(false);
@@ -90,11 +95,12 @@ internal static class StateReplacement
     }
 
     /// <summary>Writes behind the expected version, without a search for the latest one. Null if there is a later one.</summary>
-    private static async Task<StateChangeResult?> TryAsync(StateLog log, StateChange change)
+    /// <param name="expected">Null for the version with the change's ETag.</param>
+    private static async Task<StateChangeResult?> TryAsync(StateLog log, StateChange change, StateVersion? expected)
     {
         try
         {
-            var position = log.PositionAt(await log.FindAsync(change.ETag!).ConfigureAwait(false), change.ETag);
+            var position = log.PositionAt(expected ?? await log.FindAsync(change.ETag!).ConfigureAwait(false), change.ETag);
             await WriteAsync(log, position, change).ConfigureAwait(false);
             return new(change.Effect, position.ETag);
         }

@@ -181,8 +181,8 @@ internal sealed class WriteOnceGrainStorage(
     public string? ProblemOf<T>(StateChange change) => codec.ProblemOf<T>(change);
 
     /// <inheritdoc cref="StateReplacement.MakeAsync"/>
-    public Task<StateChangeResult> ChangeAsync(StateChange change) =>
-        StateReplacement.MakeAsync(NewLog(change.Id.State, change.Id.Grain), change);
+    public Task<StateChangeResult> ChangeAsync(StateChange change, StateVersion? read = null) =>
+        StateReplacement.MakeAsync(NewLog(change.Id.State, change.Id.Grain), change, read);
 
     /// <summary>Whether an activation has used this object here.</summary>
     public bool Knows(object grainState) => _positions.TryGetValue(grainState, out _);

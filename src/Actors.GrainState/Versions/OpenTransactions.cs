@@ -19,10 +19,11 @@ internal static class OpenTransactions
     /// <summary>Whether the latest version of a state has a commit record or a prepared state.</summary>
     /// <param name="log">The state.</param>
     /// <param name="mustShow">Whether only its JSON counts. A state that a wrapper hides is always marked.</param>
+    /// <param name="read">That version, if the caller has just read it.</param>
     /// <exception cref="RegisterException">There was no answer.</exception>
-    public static async Task<bool> AreInAsync(StateLog log, bool mustShow = false)
+    public static async Task<bool> AreInAsync(StateLog log, bool mustShow = false, StateVersion? read = null)
     {
-        var latest = await log.FindAsync(0).ConfigureAwait(false);
+        var latest = read ?? await log.FindAsync(0).ConfigureAwait(false);
         try
         {
             return (!mustShow && IsMarked(latest.Record))

@@ -61,6 +61,9 @@ internal sealed class StateLog(GrainStateId? id, LogLife first, bool keepsName)
         }
     }
 
+    /// <summary>What a read would find in a generation if this log is empty.</summary>
+    public StateVersion EmptyIn(long? generation) => new(_life.Of(Name, generation), Slot: -1, Record: null, End: 0);
+
     /// <summary>The latest version, and the winner of a slot in the same life; null if that slot is undecided, or none is given.</summary>
     /// <exception cref="RegisterException">There was no answer.</exception>
     public async Task<(StateVersion Latest, Proposal? Winner)> FindWithAsync(long? slot)

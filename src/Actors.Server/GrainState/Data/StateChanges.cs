@@ -30,42 +30,72 @@ internal sealed class StateChanges(
     {
         if (change.IsDryRun)
             return await TryGuardedAsync(change, cancellationToken);
-        var isOpen = change.ETag is not null && await OpenTransactions.AreInAsync(logs.StateOf(change.Id)).WaitAsync(cancellationToken);
+        if (change.ETag is null)
+            return await MakeAsync(change, cancellationToken);
+        var log = logs.StateOf(change.Id);
+        var read = await log.FindAsync(0).WaitAsync(cancellationToken);
+        var isOpen = await OpenTransactions.AreInAsync(log, mustShow: false, read).WaitAsync(cancellationToken);
         if (isOpen && !change.IgnoresTransactions && await WouldBreakTransactionAsync(change, cancellationToken))
         {
             var refusal = StateEditor.Refuse(change, NeededByTransaction);
             // The application's code tries again after a conflict.
             return change.IsStrict ? refusal with { Outcome = StateChangeOutcome.Conflict, ETag = change.ETag } : refusal;
         }
-        var result = await MakeAsync(change, cancellationToken);
+        var result = await MakeAsync(change, read, cancellationToken);
         return isOpen && result.Outcome == change.Effect ? result with { Warning = OpenTransaction } : result;
     }
 
-    public async Task<StateChangeResult> MakeAsync(StateChange change, CancellationToken cancellationToken)
-    {
-        if (here.Has(change.Id.Storage) && classes.Has(change.Id.Grain))
-            return await here.ChangeAsync(change).WaitAsync(cancellationToken);
-        if (await FindEditorAsync(change.Id, cancellationToken) is not { } silo)
-            return await MakeWithoutClassAsync(change, cancellationToken).WaitAsync(cancellationToken);
-        return await silo.AskAsync(() => others.Of(silo)!.ChangeAsync(change), cancellationToken);
-    }
+    public Task<StateChangeResult> MakeAsync(StateChange change, CancellationToken cancellationToken) =>
+        MakeAsync(change, read: null, cancellationToken);
 
     /// <inheritdoc cref="Operations.ILiveData.RevertAsync"/>
     public Task<StateChangeResult[]> RevertAsync(IReadOnlyList<StateChange> changes, bool isDryRun) =>
         MakeAllAsync([.. changes.Select(change => change with { IsRevert = true, IsDryRun = isDryRun, MayHaveMore = true })], MakeAsync);
 
     /// <inheritdoc cref="Operations.ILiveData.ImportAsync"/>
-    public Task<StateChangeResult[]> ImportAsync(IReadOnlyList<StateChange> changes) => MakeAllAsync(changes, MakeGuardedAsync);
+    /// <remarks>If the log of the first new state is empty, the other new states probably have empty logs too. So they need no read.
+    /// That one read tells the generation.</remarks>
+    public async Task<StateChangeResult[]> ImportAsync(IReadOnlyList<StateChange> changes)
+    {
+        if (changes.FirstOrDefault(CreatesHere) is not { } first || await logs.StateOf(first.Id).FindAsync(0) is not { End: 0 } empty)
+            return await MakeAllAsync(changes, MakeGuardedAsync);
+        return await MakeAllAsync(changes, async (change, token) =>
+            await (
+                CreatesHere(change)
+                    ? MakeAsync(change, logs.StateOf(change.Id).EmptyIn(empty.Life.Generation), token)
+                    : MakeGuardedAsync(change, token)
+            )
+        );
+
+        bool CreatesHere(StateChange change) => change is { IsDryRun: false, Effect: StateChangeOutcome.Created } && IsMadeHere(change);
+    }
+
+    private bool IsMadeHere(StateChange change) => here.Has(change.Id.Storage) && classes.Has(change.Id.Grain);
+
+    /// <param name="read">Saves this silo a read: see <see cref="StateEditor.ChangeAsync"/>. Another silo reads by itself.</param>
+    private async Task<StateChangeResult> MakeAsync(StateChange change, StateVersion? read, CancellationToken cancellationToken)
+    {
+        if (IsMadeHere(change))
+            return await here.ChangeAsync(change, read).WaitAsync(cancellationToken);
+        if (await FindEditorAsync(change.Id, cancellationToken) is not { } silo)
+            return await MakeWithoutClassAsync(change, cancellationToken).WaitAsync(cancellationToken);
+        return await silo.AskAsync(() => others.Of(silo)!.ChangeAsync(change), cancellationToken);
+    }
 
     /// <summary>An unfinished transaction is a conflict with the present ETag, so that an import can tell whether it would replace that
     /// version at all.</summary>
     private async Task<StateChangeResult> TryGuardedAsync(StateChange change, CancellationToken cancellationToken)
     {
-        var tried = await MakeAsync(change, cancellationToken);
+        var log = change.IsBatched && IsMadeHere(change) ? logs.StateOf(change.Id) : null;
+        var read = log is null ? null : await log.FindAsync(0).WaitAsync(cancellationToken);
+        var tried = await MakeAsync(change, read, cancellationToken);
+        // The dry run may have moved the state in from another storage.
+        if (read?.ETag != tried.ETag)
+            read = null;
         var wouldBreak =
             !change.IgnoresTransactions
             && tried.Outcome is StateChangeOutcome.Replaced or StateChangeOutcome.Cleared
-            && await OpenTransactions.AreInAsync(logs.StateOf(change.Id), mustShow: true).WaitAsync(cancellationToken);
+            && await OpenTransactions.AreInAsync(log ?? logs.StateOf(change.Id), mustShow: true, read).WaitAsync(cancellationToken);
         return wouldBreak
             ? StateEditor.Refuse(change, NeededByTransaction) with
             {

@@ -20,7 +20,9 @@ internal sealed class StateEditor(IServiceProvider services, StateClasses classe
     public bool Has(string storage) => services.GetKeyedService<OwnStorage>(storage) is not null;
 
     /// <inheritdoc cref="ILiveData.ChangeStateAsync"/>
-    public async Task<StateChangeResult> ChangeAsync(StateChange change)
+    /// <param name="read">See <see cref="StateReplacement.MakeAsync"/>. A storage with <c>MoveFrom</c> ignores it, because the state may
+    /// move in first.</param>
+    public async Task<StateChangeResult> ChangeAsync(StateChange change, StateVersion? read = null)
     {
         var id = change.Id with { Grain = classes.Identify(change.Id.Grain) };
         if (services.GetKeyedService<OwnStorage>(id.Storage)?.Storage is not { } own)
@@ -67,8 +69,8 @@ internal sealed class StateEditor(IServiceProvider services, StateClasses classe
         change = change with { Id = id, MayHaveMore = change.MayHaveMore && (wrapper is null || type == declared) };
         var result = await (
             type is null
-                ? Passed(change) ?? storage.ChangeAsync(change)
-                : (Task<StateChangeResult>)ChangeAs.MakeGenericMethod(type).Invoke(null, [change, storage, move])!
+                ? Passed(change) ?? storage.ChangeAsync(change, read)
+                : (Task<StateChangeResult>)ChangeAs.MakeGenericMethod(type).Invoke(null, [change, storage, move, read])!
         );
         if (result.Outcome is StateChangeOutcome.Refused && wrapper is not null && type != declared)
             return result with { Refusal = $"{result.Refusal} This is the class that the application's {wrapper.GetType()} stores." };
@@ -151,12 +153,13 @@ internal sealed class StateEditor(IServiceProvider services, StateClasses classe
     private static async Task<StateChangeResult> ChangeAsAsync<T>(
         StateChange change,
         WriteOnceGrainStorage storage,
-        MovingGrainStorage? move
+        MovingGrainStorage? move,
+        StateVersion? read
     )
     {
         if (change.Bytes is not null && storage.ProblemOf<T>(change) is { } problem)
             return Refuse(change, $"The class {typeof(T)} cannot read the value. {problem}");
-        var result = await (Passed(change) ?? move?.ChangeAsync<T>(change) ?? storage.ChangeAsync(change));
+        var result = await (Passed(change) ?? move?.ChangeAsync<T>(change) ?? storage.ChangeAsync(change, read));
         return result with { CheckedAs = typeof(T).ToString() };
     }
 }
