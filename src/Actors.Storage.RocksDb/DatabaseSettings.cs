@@ -15,6 +15,7 @@ internal static class DatabaseSettings
         MetaBufferBytes = 4 * KiB * KiB,
         UnmergedBytesMax = 1024 * KiB * KiB,
         UncacheEffort = 300,
+        SkippedRowsToFlush = 5_000,
         LogFileBytes = 1024 * KiB,
         CompactedBytesPerSecondMax = 640 * KiB * KiB;
 
@@ -93,6 +94,8 @@ internal static class DatabaseSettings
         rocksdb_options_set_memtable_prefix_bloom_size_ratio(settings, BufferBloomRatio);
         // Most requested keys are new. A filter detects that without a walk through the buffer's list.
         rocksdb_options_set_memtable_whole_key_filtering(settings, 1);
+        // A scan walks over all that was deleted in the buffer. On a quiet node, the buffer would stay for days.
+        rocksdb_options_set_memtable_op_scan_flush_trigger(settings, SkippedRowsToFlush);
         return settings;
     }
 

@@ -96,6 +96,9 @@ internal static partial class Native
     internal static partial void rocksdb_options_set_memtable_whole_key_filtering(nint options, byte filter);
 
     [LibraryImport(Library)]
+    internal static partial void rocksdb_options_set_memtable_op_scan_flush_trigger(nint options, uint rows);
+
+    [LibraryImport(Library)]
     internal static partial void rocksdb_options_set_compression(nint options, int kind);
 
     [LibraryImport(Library)]
