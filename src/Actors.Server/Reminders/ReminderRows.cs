@@ -141,8 +141,7 @@ internal sealed class ReminderRows(GrainLogs logs, ReminderLogNames names, Admis
             return false;
         try
         {
-            var empty = new StateVersion(logs.Of(log.Name).Of(log.Name, read.Generation), Slot: -1, Record: null, End: 0);
-            await log.WriteAsync(log.PositionAt(empty, etag: null), bytes).ConfigureAwait(false);
+            await log.WriteAsync(log.PositionAt(log.EmptyIn(read.Generation), etag: null), bytes).ConfigureAwait(false);
             return true;
         }
         catch (Exception exception) when (exception is InconsistentStateException or UnknownOutcomeException { IsSuperseded: true })
