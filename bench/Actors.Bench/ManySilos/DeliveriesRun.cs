@@ -17,7 +17,7 @@ internal enum Pace
     Random,
 }
 
-/// <summary>Events from the first silo.</summary>
+/// <summary>Events from one silo.</summary>
 internal sealed record EventLoad(int Producers, int Bytes, Pace Pace)
 {
     public override string ToString() =>

@@ -63,8 +63,12 @@ internal sealed class GuestLoads(IServiceProvider[] silos, GuestLoad load)
     /// <summary>A silo has the same callers at each size of the cluster. With fewer, its calls would share fewer slots.</summary>
     private int Callers => load.ByAll ? GuestReminders.CallersOfSilo * silos.Length : CallersOfLoneWriter;
 
-    /// <summary>All silos follow the map and the locks, whichever silos write.</summary>
-    public Task OpenAsync(CancellationToken token) => Task.WhenAll(silos.Select(silo => OpenAsync(silo, token)));
+    /// <summary>All silos follow the map and the locks, whichever silos write. They share the cores, so they take turns.</summary>
+    public async Task OpenAsync(CancellationToken token)
+    {
+        foreach (var silo in silos)
+            await OpenAsync(silo, token);
+    }
 
     /// <param name="perSecond">The rate of a paced load.</param>
     /// <param name="hasServers">Whether to count the <see cref="Costs"/>, of all calls of the load.</param>

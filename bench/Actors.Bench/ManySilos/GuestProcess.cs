@@ -91,7 +91,7 @@ internal sealed class GuestProcess(GuestSettings settings) : IObserver<ReminderE
             GuestOrder.Call call => new GuestLoads(Silos, call.Load).RunAsync(call.Times, call.PerSecond, hasServers: HasSchedule, token),
             GuestOrder.Follow => NoneAsync(Task.WhenAll(GuestLoad.All.Select(load => new GuestLoads(Silos, load).OpenAsync(token)))),
             GuestOrder.CountPolls => Task.FromResult(Measurement.None with { Polls = PollCounter.Polls }),
-            GuestOrder.Deliver deliver => new GuestStreams(Silos[0]).DeliverAsync(deliver.Load, deliver.Times, token),
+            GuestOrder.Deliver deliver => GuestStreams.DeliverAsync(Silos, deliver.Load, deliver.Times, token),
             GuestOrder.Occur => EachSecond.MeasureAsync(Silos[0], token),
             GuestOrder.Remind remind => NoneAsync(RemindedUser.FillAsync(Silos, remind.Users, token)),
             GuestOrder.Drain drain => new GuestStreams(Silos[0]).DrainAsync(drain.MB, fetched!, token),

@@ -4,6 +4,8 @@ using Actors.Bench.Results;
 using Actors.Bench.Streams;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Configuration;
+using Orleans.Providers;
+using Orleans.Providers.Streams.Common;
 using Orleans.Streams;
 
 namespace Actors.Bench.ManySilos;
@@ -49,9 +51,12 @@ internal sealed class GuestStreams(IServiceProvider silo)
         return received;
     }
 
-    /// <summary>A lone producer goes through many streams, because chance decides which silo delivers a stream.</summary>
-    public async Task<Measurement> DeliverAsync(EventLoad load, LoadTimes times, CancellationToken token)
+    /// <summary>Chance decides which silo delivers a queue, and a silo's own events come sooner. So the producers are in the silo with the
+    /// fewest queues, and a lone one goes through many streams.</summary>
+    public static async Task<Measurement> DeliverAsync(IServiceProvider[] silos, EventLoad load, LoadTimes times, CancellationToken token)
     {
+        var queues = await Task.WhenAll(silos.Select(CountQueuesAsync));
+        var streams = new GuestStreams(silos[Array.IndexOf(queues, queues.Min())]);
         var (first, deliveries) = (s_last, new ConcurrentQueue<Task>());
         var result = await (
             load.Pace == Pace.Random
@@ -64,7 +69,8 @@ internal sealed class GuestStreams(IServiceProvider silo)
         async Task CallAsync(int producer)
         {
             var number = Interlocked.Increment(ref s_last);
-            var received = await SendAsync(load.Producers == 1 ? (int)(number % StreamsOfLoneProducer) : producer, number, load.Bytes);
+            var stream = load.Producers == 1 ? (int)(number % StreamsOfLoneProducer) : producer;
+            var received = await streams.SendAsync(stream, number, load.Bytes);
             if (load.Pace == Pace.Stored)
                 deliveries.Enqueue(received);
             else
@@ -100,5 +106,11 @@ internal sealed class GuestStreams(IServiceProvider silo)
     {
         for (var stream = 0; stream < FirstEvents; stream++)
             _ = await SendAsync(stream, -1, SmallEventBytes);
+    }
+
+    private static async Task<int> CountQueuesAsync(IServiceProvider silo)
+    {
+        var provider = silo.GetRequiredKeyedService<IControllable>(Provider);
+        return (int)(await provider.ExecuteCommand((int)PersistentStreamProviderCommand.GetNumberRunningAgents, null!))!;
     }
 }
