@@ -63,7 +63,8 @@ internal sealed class IdleRun(SilosPlan plan, BenchSettings settings, Action<int
     private async Task MeasureAsync(int guests, IdleGuest[] sides, CancellationToken token)
     {
         foreach (var load in Loads)
-            await Task.WhenAll(sides.Select(guest => CallAsync(guest, load, new(TimeSpan.Zero, settings.FirstWarmUp / Loads.Length))));
+        foreach (var guest in sides)
+            await CallAsync(guest, load, new(TimeSpan.Zero, settings.FirstWarmUp / Loads.Length));
         for (var round = 1; round <= settings.Rounds; round++)
         {
             var meters = Array.ConvertAll(sides, guest => new CpuMeter(guest.Process.ProcessIds));
