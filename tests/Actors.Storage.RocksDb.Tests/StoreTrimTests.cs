@@ -83,6 +83,23 @@ public sealed class StoreTrimTests : IDisposable
         Assert.Equal(3, store.Sequence);
     }
 
+    [Fact]
+    public async Task A_scan_over_many_purged_logs_flushes_the_buffer()
+    {
+        IRegisterStore store = _store;
+        string[] logs = [.. Enumerable.Range(0, 6_000).Select(number => $"{GrainLogKinds.States}{number}")];
+        store.Write([.. logs.Select(log => KeyValuePair.Create(Slot(0, log), Accepted(1)))], durable: true);
+        store.Purge(logs, [new(Key(1), Accepted(1))]);
+        var before = BytesInTables();
+
+        Assert.Single(store.ReadPage(null, int.MaxValue).Registers);
+
+        // RocksDB requests the flush at the next write, and begins it at the one after.
+        _store.Write(Key(2), Accepted(1));
+        _store.Write(Key(3), Accepted(1));
+        await Eventually.IsAsync("the buffer is flushed", () => Task.FromResult(BytesInTables() > before));
+    }
+
     [Theory]
     [InlineData(2)]
     [InlineData(5000)]
