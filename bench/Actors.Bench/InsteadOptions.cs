@@ -34,7 +34,7 @@ internal sealed class InsteadOptions
 
     private readonly Option<int?> _inherit = OptionKinds.Count(
         "--inherit",
-        "Instead: measure backup, restore and a new disk of so many states, and an import of a quarter, beside PostgreSQL.",
+        "Instead: measure backup, restore and a new disk of so many states, and of a tenth, beside the last release and PostgreSQL.",
         "no",
         GrowMax
     );

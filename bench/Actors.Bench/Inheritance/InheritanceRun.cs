@@ -1,99 +1,82 @@
-using System.Globalization;
-using Actors.Bench.Load;
+using Actors.Bench.Against;
 using Actors.Bench.Results;
 using Actors.Bench.Storage;
 using Actors.Bench.Systems.Actors;
+using static System.FormattableString;
 
 namespace Actors.Bench.Inheritance;
 
-/// <summary>Measures a backup and a restore beside those of PostgreSQL, and then a new disk and an import.</summary>
-/// <param name="states">How many states the backup has. The import creates a quarter as many.</param>
+/// <summary>Compares a restore, a backup and a new disk with the last release and with PostgreSQL. Each build and size has a new
+/// cluster.</summary>
+/// <param name="states">How many states the larger backup has. The other has a tenth.</param>
 /// <param name="settings">Where the data goes.</param>
 /// <param name="progress">Where to say what is being done.</param>
 internal sealed class InheritanceRun(int states, BenchSettings settings, Progress progress)
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2);
-
-    private readonly string _files = Directory.CreateDirectory(settings.EmptyPlace("inheritance")).FullName;
-
-    private string Backup => Path.Combine(_files, "backup");
-
-    private string Export => Path.Combine(_files, "export");
-
     public async Task<Ratios> RunAsync(CancellationToken cancellationToken)
     {
-        var silos = SiloRun.Silos with { Sweeps = false };
-        var backupSeconds = await WriteFilesAsync(silos, cancellationToken);
-        var now = await MeasureAsync(silos, cancellationToken);
-        var backupMB = new FileInfo(Backup).Length / 1e6;
-        Directory.Delete(_files, recursive: true);
-        settings.EmptyPlace("silos");
-        var (dump, restore) = await MeasurePostgresAsync(cancellationToken);
-        settings.EmptyPlace("postgres");
-        return new([
-            new("backup, s", backupSeconds, "pg_dump", dump, 1),
-            new("restore, s", now.Restore.Seconds, "pg_restore", restore, 1),
-            new("restore, CPU s", now.Restore.CpuSeconds),
-            new("restore, MB that a node writes", now.Restore.WrittenMB, "the backup", backupMB, 1.5),
-            new("new disk, s", now.NewDisk.Seconds),
-            new("new disk, CPU s", now.NewDisk.CpuSeconds),
-            new("new disk, MB that a node writes", now.NewDisk.WrittenMB, "the backup", backupMB, 3.5),
-            new("import, s", now.Import.Seconds),
-            new("import, CPU s", now.Import.CpuSeconds),
-        ]);
+        var released = await ToolBuild.ReleasedAsync(settings, progress, cancellationToken);
+        var figures = new List<Ratio>();
+        foreach (var count in (int[])[(states + 9) / 10, states])
+        {
+            var backup = await WriteBackupAsync(count, cancellationToken);
+            var backupMB = new FileInfo(backup).Length / 1e6;
+            var before = await MeasureAsync(released, backup, cancellationToken);
+            var now = await MeasureAsync(ToolBuild.Present, backup, cancellationToken);
+            foreach (var place in (string[])["inheritance", "silos"])
+                settings.EmptyPlace(place);
+            var (dump, restore) = await MeasurePostgresAsync(count, cancellationToken);
+            var size = Invariant($"{count:N0} states");
+            figures.AddRange(
+                new($"{size}: backup, s", now.Backup.Seconds, "pg_dump", dump, 1),
+                new($"{size}: backup, CPU s", now.Backup.CpuSeconds, released.Name, before.Backup.CpuSeconds, 0.75),
+                new($"{size}: restore, s", now.Restore.Seconds, "pg_restore", restore, 0.5),
+                new($"{size}: restore, CPU s", now.Restore.CpuSeconds, released.Name, before.Restore.CpuSeconds, 0.65),
+                new($"{size}: restore, MB that a node writes", now.Restore.WrittenMB, "the backup", backupMB, 1.5),
+                new($"{size}: new disk, s", now.NewDisk.Seconds, released.Name, before.NewDisk.Seconds, 1),
+                new($"{size}: new disk, CPU s", now.NewDisk.CpuSeconds, released.Name, before.NewDisk.CpuSeconds, 0.75),
+                new($"{size}: new disk, MB that a node writes", now.NewDisk.WrittenMB, "the backup", backupMB, 3.5)
+            );
+        }
+        foreach (var place in (string[])["released", "postgres"])
+            settings.EmptyPlace(place);
+        return new(figures);
     }
 
-    private async Task<(double Dump, double Restore)> MeasurePostgresAsync(CancellationToken cancellationToken)
+    private async Task<(double Dump, double Restore)> MeasurePostgresAsync(int count, CancellationToken cancellationToken)
     {
         var directory = settings.EmptyPlace("postgres");
         await using var postgres = await PostgresServers.StartAsync(directory, replicates: true, progress, cancellationToken);
-        return await postgres.MeasureDumpAsync(states, cancellationToken);
+        return await postgres.MeasureDumpAsync(count, cancellationToken);
     }
 
-    /// <returns>The seconds of the backup.</returns>
-    private async Task<double> WriteFilesAsync(SiloCluster silos, CancellationToken cancellationToken)
+    /// <returns>The path of the backup that both builds restore.</returns>
+    private async Task<string> WriteBackupAsync(int count, CancellationToken cancellationToken)
+    {
+        var (silos, directory) = (ToolBuild.Present.Silos, settings.EmptyPlace("silos"));
+        var backup = Path.Combine(Directory.CreateDirectory(settings.EmptyPlace("inheritance")).FullName, "backup");
+        await silos.FillAsync(directory, new LargeStates(count), cancellationToken);
+        await using var running = await silos.StartAsync(directory, cancellationToken);
+        await ToolBuild.Present.RunAsync(["backup", backup, "--rate", "none"], cancellationToken);
+        return backup;
+    }
+
+    private async Task<(CommandCost Restore, CommandCost Backup, CommandCost NewDisk)> MeasureAsync(
+        ToolBuild build,
+        string backup,
+        CancellationToken cancellationToken
+    )
     {
         var directory = settings.EmptyPlace("silos");
-        await silos.FillAsync(directory, new LargeStates(states), cancellationToken);
-        await File.WriteAllLinesAsync(Export, Enumerable.Range(states, (states + 3) / 4).Select(LargeStates.NewLine), cancellationToken);
-        await using var running = await silos.StartAsync(directory, cancellationToken);
-        await running.AwaitIdleAsync();
-        return (await SiloCluster.ToolAsync(["backup", Backup, "--rate", "none"], cancellationToken)).Seconds;
-    }
-
-    private async Task<(Cost Restore, Cost NewDisk, Cost Import)> MeasureAsync(SiloCluster silos, CancellationToken cancellationToken)
-    {
-        await using var running = await silos.StartAsync(settings.EmptyPlace("silos"), cancellationToken);
-        await SiloCluster.AwaitFormatAsync(cancellationToken);
-        var restore = await RunAsync("restore", Backup);
+        await using var running = await build.Silos.StartAsync(directory, cancellationToken);
+        await build.RunAsync(["format", "begin"], cancellationToken);
+        var restore = await CostAsync("restore", backup);
+        var again = await CostAsync("backup", Path.Combine(directory, "backup"), "--rate", "none");
         await running.LoseAsync(SiloCluster.Faulty);
-        var newDisk = await RunAsync("replace", ActorsHosts.NameOf(SiloCluster.Faulty));
-        await SiloCluster.AwaitAsync(running, SiloCluster.Faulty, silos.Count);
-        return (restore, newDisk, await RunAsync("state", "import", Export));
+        var newDisk = await CostAsync("replace", ActorsHosts.NameOf(SiloCluster.Faulty));
+        await SiloCluster.AwaitAsync(running, SiloCluster.Faulty, build.Silos.Count);
+        return (restore, again, newDisk);
 
-        async Task<Cost> RunAsync(params string[] arguments)
-        {
-            await running.AwaitIdleAsync();
-            progress.Say($"actors {string.Join(' ', arguments)}");
-            var node = running.ProcessIds[SiloCluster.Faulty];
-            var (cpu, tools, before) = (new CpuMeter(running.ProcessIds), CpuSecondsOfEndedChildren(), WrittenMB(node));
-            var (seconds, _) = await SiloCluster.ToolAsync(arguments, cancellationToken);
-            // The compactions that follow count too.
-            for (var last = double.MinValue; WrittenMB(node) > last + 1; await Task.Delay(Pause, cancellationToken))
-                last = WrittenMB(node);
-            var cost = new Cost(seconds, cpu.Read().Servers.TotalSeconds + CpuSecondsOfEndedChildren() - tools, WrittenMB(node) - before);
-            progress.Say($"{arguments[0]}: {cost.Seconds:N1} s, {cost.CpuSeconds:N1} CPU s, {cost.WrittenMB:N0} MB written");
-            return cost;
-        }
+        Task<CommandCost> CostAsync(params string[] arguments) => build.MeasureAsync(running, arguments, progress, cancellationToken);
     }
-
-    private static double WrittenMB(int process) =>
-        Number(File.ReadLines($"/proc/{process}/io").Select(line => line.Split(':')).First(line => line[0] == "write_bytes")[1]) / 1e6;
-
-    /// <summary>The fields <c>cutime</c> and <c>cstime</c>, which count hundredths of a second.</summary>
-    public static double CpuSecondsOfEndedChildren() => File.ReadAllText("/proc/self/stat").Split(' ')[15..17].Sum(Number) / 100;
-
-    private static double Number(string text) => double.Parse(text, CultureInfo.InvariantCulture);
-
-    private sealed record Cost(double Seconds, double CpuSeconds, double WrittenMB);
 }

@@ -121,8 +121,10 @@ internal sealed record SiloCluster(string Program) : IServers
     public static Task<string> ToolOutputAsync(string[] arguments, CancellationToken cancellationToken) =>
         Tool.RunAsync("dotnet", ToolCommand(arguments), "actors", "dotnet build src/Actors.Tool -c Release", cancellationToken);
 
-    private static string[] ToolCommand(string[] arguments) =>
-        [BenchOptions.Tool, .. arguments, "--node", SiloSettings.LoopbackOf(0), "--connect-timeout", "60"];
+    /// <param name="arguments">Without those that name the silos.</param>
+    /// <param name="tool">The path of another build's <c>actors</c>.</param>
+    public static string[] ToolCommand(string[] arguments, string? tool = null) =>
+        [tool ?? BenchOptions.Tool, .. arguments, "--node", SiloSettings.LoopbackOf(0), "--connect-timeout", "60"];
 
     /// <summary>Starts a fourth node, which waits to be added.</summary>
     public Task<RunningSystem> StartJoinerAsync(string directory, CancellationToken cancellationToken) =>
