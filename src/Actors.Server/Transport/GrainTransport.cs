@@ -1,6 +1,8 @@
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Runtime;
+using Actors.Server.Calls;
+using Orleans.Runtime.Messaging;
 
 namespace Actors.Server.Transport;
 
@@ -14,8 +16,19 @@ internal sealed class GrainTransport(IGrainFactory grains, LiveNodes nodes, Func
 {
     private readonly SilentPeers _silent = new(time);
 
-    public async Task<AcceptorAnswer> SendAsync(string node, AcceptorRequest request, CancellationToken cancellationToken) =>
-        BatchCodec.DecodeAnswer(await SendAsync(node, BatchCodec.Encode(request, layout()), cancellationToken).ConfigureAwait(false));
+    public async Task<AcceptorAnswer> SendAsync(string node, AcceptorRequest request, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var batch = BatchCodec.Encode(request, layout());
+            return BatchCodec.DecodeAnswer(await SendAsync(node, batch, cancellationToken).ConfigureAwait(false));
+        }
+        catch (OrleansException exception) when (NodeCalls.IsSilence(exception))
+        {
+            // The status and the errors of callers quote the message.
+            throw new ConnectionFailedException($"{NodeCalls.CauseOf(exception)}.");
+        }
+    }
 
     /// <summary>Sends an encoded request, and returns the encoded answer.</summary>
     public Task<byte[]> SendAsync(string node, byte[] batch, CancellationToken cancellationToken)
