@@ -109,7 +109,10 @@ public sealed class TrimPassTests(SweptCluster cluster)
     public async Task Of_many_states_with_old_versions_a_pass_trims_only_those_that_no_writer_trims_meanwhile()
     {
         await Eventually.IsAsync("no old version is left", async () => await SweepAsync() is { Failed: 0, Missed: [], Trimmed: 0 });
-        var states = await Task.WhenAll(Enumerable.Range(0, 8).Select(number => cluster.WriteAsync(Kept, $"many-{number}", "1", "2")));
+        var states = await Task.WhenAll(Enumerable.Range(0, 8).Select(number => cluster.WriteAsync(Kept, $"many-{number}", "1")));
+        // Not by the activations, which would trim by themselves after a second.
+        foreach (var state in states)
+            await Slots(state.Log).DecideAsync(1, new Proposal(ProposalId.New(), StateRecord.Whole("2"u8.ToArray())!), End);
         using var pass = new Pass("trims", new WriteOnceOptions(), isUrgent: false, new(TimeProvider.System), End);
 
         var result = await new TrimPass(cluster.Get<RegisterHost>(), cluster.Get<GrainLogs>(), TrimAsWritersAsync, pass, default, null)

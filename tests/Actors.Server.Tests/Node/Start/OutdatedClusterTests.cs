@@ -56,7 +56,8 @@ public sealed class OutdatedClusterTests
         await Eventually.IsAsync("the guest is told to wait", () =>
             Task.FromResult(n1.HasApplicationRegisters && waiting.WaitsBecause?.Contains("updating the cluster's format") == true)
         );
-        Assert.Null(await n1.Paxos.Identity.ReadAsync(NodeKeys.Configuration(3), Token));
+        // Without n3, a decision needs the vote of n1.
+        Assert.Null(n1.Registers.Inspect(NodeKeys.Configuration(3)).Held);
         Assert.DoesNotContain(starts, start => start.IsCompleted);
 
         await Task.WhenAll([.. starts, nodes.StartAsync("n3", Build("n3"))]);
