@@ -112,7 +112,7 @@ public sealed class TrimPassTests(SweptCluster cluster)
         var states = await Task.WhenAll(Enumerable.Range(0, 8).Select(number => cluster.WriteAsync(Kept, $"many-{number}", "1")));
         // Not by the activations, which would trim by themselves after a second.
         foreach (var state in states)
-            await Slots(state.Log).DecideAsync(1, new Proposal(ProposalId.New(), StateRecord.Whole("2"u8.ToArray())!), End);
+            await Slots(state.Log).DecideAsync(1, State("2"), End);
         using var pass = new Pass("trims", new WriteOnceOptions(), isUrgent: false, new(TimeProvider.System), End);
 
         var result = await new TrimPass(cluster.Get<RegisterHost>(), cluster.Get<GrainLogs>(), TrimAsWritersAsync, pass, default, null)
@@ -162,7 +162,7 @@ public sealed class TrimPassTests(SweptCluster cluster)
     public void A_vote_behind_a_tombstone_does_not_hide_it()
     {
         var (log, tombstone) = (new HeldLog(new("a", 0)), new Proposal(ProposalId.New(), StateRecord.Cleared));
-        var state = new Proposal(ProposalId.New(), StateRecord.Whole(new byte[1])!);
+        var state = State("\0");
         log.Add(new("a", 0), AcceptorState.Initial with { Chosen = tombstone });
         log.Add(new("a", 1), AcceptorState.Initial with { Accepted = new(Ballot.Fast, state) });
         Assert.Equal((new ClearedLog("a", 0, tombstone), false), (log.Cleared, log.HasOldSlots));
@@ -180,12 +180,14 @@ public sealed class TrimPassTests(SweptCluster cluster)
     public async Task A_pass_trims_the_versions_that_have_piled_up_in_a_log_of_the_system(string log)
     {
         for (var slot = 0; slot < 5; slot++)
-            await Slots(log).DecideAsync(slot, new Proposal(ProposalId.New(), StateRecord.Whole("{}"u8.ToArray())!), End);
+            await Slots(log).DecideAsync(slot, State("{}"), End);
 
         await SweepAsync();
 
         await Eventually.IsAsync("two versions are left", () => Task.FromResult(cluster.SlotsOf(log) is [3, 4]));
     }
+
+    private static Proposal State(string text) => new(ProposalId.New(), StateRecord.Whole(Encoding.UTF8.GetBytes(text))!);
 
     private static Proposal Value(string text) => new(ProposalId.New(), new RegisterValue(Encoding.UTF8.GetBytes(text), "text/plain"));
 
